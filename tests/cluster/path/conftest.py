@@ -287,7 +287,7 @@ def second(aw: CommandLine, kubectl: Kubectl) -> Iterator[Kubectl]:
         stop_second(kubectl)
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture(scope="session")
 def shared_store(aw: CommandLine, kubectl: Kubectl) -> Iterator[str]:
     """Return the name of an object store on the first cluster that is the backup storage, at its load balancer."""
     with backup_store(aw, kubectl, is_exposed=True) as name:

@@ -12,7 +12,7 @@ from tests.cluster.path.second_cluster import Kubectl
 from tests.support.charts import deployment, write_chart
 from tests.support.command_line import CommandLine
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("moves")]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("moves"), pytest.mark.alone]
 # With `broken` equal to its `site`, the pod becomes ready and crashes a little later, and from then on at once.
 SCRIPT = (
     "[ $0 != {{ .Values.broken }} ] && exec sleep 3600; [ -e /state/ran ] || { touch /state/ran; sleep 8; }; exit 1"

@@ -15,7 +15,7 @@ from tests.cluster.charts.certificates import Authority
 from tests.cluster.path.commands import SMALL, done
 from tests.cluster.path.kafka_records import RECORDS, fill, login, outside, read
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("moves")]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("moves"), pytest.mark.alone]
 EVE = AclBinding("topic", "orders", "literal", "User:eve", "*", "write", "allow")
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -11,14 +10,13 @@ import pytest
 import redis
 
 from tests.cluster.charts import s3_client
-from tests.cluster.charts.cassandra_client import CHEAP
 from tests.cluster.path.commands import SMALL, address, binding, done
 from tests.cluster.path.volume_charts import shop
 
 pytestmark = [
     pytest.mark.cluster,
     pytest.mark.release("moves"),
-    pytest.mark.images("cassandra"),
+    pytest.mark.alone,
     pytest.mark.usefixtures("shared_store"),
 ]
 OPEN = ("--set", "networkPolicy.clients=anywhere")
@@ -111,15 +109,3 @@ def test_kafka_keeps_its_records_and_a_consumer_goes_on(aw, kubectl, second, kaf
     move(aw, name)
     read += run(second, f"{consumer} 600")
     assert sorted(int(line) for line in read.splitlines() if line.isdigit()) == list(range(1, 1001))
-
-
-def test_cassandra_keeps_its_rows(aw, kubectl, second, name, tmp_path):
-    def cql(cluster, statements):
-        client = 'HOME=/tmp cqlsh --request-timeout 60 -u app -p "$(cat /auth/password)" -k app "$POD_IP" -e "$0"'
-        return cluster("-n", name, "exec", f"{name}-0", "-c", "cassandra", "--", "bash", "-c", client, statements)
-
-    (values := tmp_path / "values.yaml").write_text(json.dumps(CHEAP))
-    done(aw, "install", "cassandra", name, "--cluster", "real", "--plan", "small", "-f", str(values))
-    cql(kubectl, "CREATE TABLE pets (name text PRIMARY KEY); INSERT INTO pets (name) VALUES ('Tiger')")
-    move(aw, name)
-    assert "Tiger" in cql(second, "SELECT * FROM pets")

@@ -18,7 +18,12 @@ from tests.cluster.path.second_cluster import Kubectl
 from tests.cluster.path.statements import ONE_SERVER, SEVERAL, SUBSCRIPTION
 from tests.support.command_line import CommandLine
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("moves"), pytest.mark.usefixtures("shared_store")]
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.release("moves"),
+    pytest.mark.alone,
+    pytest.mark.usefixtures("shared_store"),
+]
 SCRIPTS, HISTORY = "/etc/postgresql/conf", "00000009.history"
 STARTED = "SELECT pg_postmaster_start_time()"
 
