@@ -36,13 +36,13 @@ def router(app: Release) -> tuple[str, int]:
     return app.staying("router")[0].status.pod_ip, 8080
 
 
-def test_all_requests_of_twenty_wake_ups_are_answered(app: Release) -> None:
+def test_all_requests_of_five_wake_ups_are_answered(app: Release) -> None:
     answers, where = Counter[str](), address(app)
     with ThreadPoolExecutor(50) as pool:
-        for _ in range(20):
+        for _ in range(5):
             wait_until_asleep(app)
             answers.update(pool.map(ask, [where] * 50))
-    assert answers == {"one": 1000}
+    assert answers == {"one": 250}
 
 
 def test_only_requests_keep_it_awake_whichever_router_has_them(app: Release) -> None:

@@ -27,7 +27,8 @@ from tests.support.charts import deployment, write_chart
 from tests.support.ingress import gateway
 from tests.support.waiting import wait_for
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("hosting")]
+# Alone: its twelve pods fill two cores, and each worker would build the image.
+pytestmark = [pytest.mark.cluster, pytest.mark.release("hosting"), pytest.mark.alone]
 HOST = "portal.test"
 RESTRICTED = {
     "runAsUser": 1000, "runAsNonRoot": True, "allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]},
