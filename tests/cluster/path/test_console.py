@@ -6,26 +6,16 @@ import os
 import signal
 from collections.abc import Callable
 
-import httpx2 as httpx
 import pytest
 
+from tests.cluster.path.console_access import assert_closed
 from tests.support.command_line import CommandLine
 from tests.support.console import ConsolePerson
 from tests.support.portal import Portal
-from tests.support.waiting import PATIENCE, wait_for
+from tests.support.waiting import wait_for
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("access"), pytest.mark.images("cassandra")]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("access")]
 LEFT = "for each in /proc/[0-9]*; do tr '\\0' ' ' <$each/cmdline; echo; done 2>/dev/null | grep -c 'sleep 4[01]99'; :"
-
-
-def assert_closed(portal: Portal, viewer: str, service: str, console: str) -> None:
-    """Assert that a viewer can see the service but cannot open its console."""
-    seen = httpx.get(
-        f"{portal.address}/api/v1/services/{service}/", headers={"Authorization": f"Bearer {viewer}"}, timeout=PATIENCE
-    )
-    assert seen.status_code == 200
-    refused = ConsolePerson(portal, viewer, service, console=console).end()
-    assert refused["problem"]["code"] == "forbidden"
 
 
 def test_psql_reads_data_and_nothing_is_left_running(
@@ -61,33 +51,3 @@ def test_psql_reads_data_and_nothing_is_left_running(
             assert {entry["detail"].get("why") for entry in entries} == {None, "exited", "left"}
             assert "planets" not in str(entries) and "sleep" not in str(entries)
     wait_for(portal.is_ready, "the killed process is back", 120)
-
-
-def test_the_commands_of_kafka_are_signed_in(portal: Portal, aw: CommandLine, name: str, viewer: str) -> None:
-    aw.run("install", "kafka", name, "--cluster", "real", "--namespace", name, "--wait")
-    written = (
-        "kafka topics --create --topic planets --partitions 2; echo Zürich | kafka console-producer --topic planets; "
-    )
-    read = "kafka console-consumer --topic planets --from-beginning --max-messages 1 2>/dev/null"
-    assert aw.run("console", name, "kafka", stdin=written + read).splitlines()[-1] == "Zürich"
-    assert "Topic: planets\tPartition: 1" in aw.run("console", name, "topics")
-    assert_closed(portal, viewer, aw.json("services", "show", name)["id"], "kafka")
-
-
-def test_cqlsh_is_signed_in(portal: Portal, aw: CommandLine, name: str, viewer: str) -> None:
-    aw.run("install", "cassandra", name, "--cluster", "real", "--namespace", name, "--wait", seconds=420)
-    made = """\
-create table app.planets (name text primary key);
-insert into app.planets (name) values ('Zürich');
-select * from app.planets;
-"""
-    assert "Zürich" in aw.run("console", name, "cqlsh", stdin=made)
-    assert "UN " in aw.run("console", name, "nodetool")
-    service = aw.json("services", "show", name)["id"]
-    person = ConsolePerson(portal, portal.token(), service, console="cqlsh")  # at a terminal, as in the browser
-    person.read("cqlsh>")
-    person.type("select count(*) from app.planets;\r")
-    person.read(r"\(1 rows\)")
-    person.type("exit\r")
-    assert person.end()["exit_code"] == 0
-    assert_closed(portal, viewer, service, "cqlsh")

@@ -6,9 +6,7 @@ import hashlib
 import os
 import signal
 import subprocess
-import sys
 from collections.abc import Callable
-from pathlib import Path
 from typing import Any
 
 import psycopg2
@@ -19,7 +17,7 @@ from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
 from tests.support.waiting import PATIENCE
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("access"), pytest.mark.images("cassandra")]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("access")]
 SIZE = 30_000_000
 
 
@@ -45,6 +43,7 @@ def test_a_database_is_forwarded_to_a_local_port(
             assert b"PGPASSWORD" not in open(f"/proc/{running.pid}/cmdline", "rb").read()
 
         kubectl("-n", name, "delete", "pod", f"{name}-0", "--wait=true")
+        kubectl("-n", name, "wait", "--for=create", f"pod/{name}-0")
         kubectl("-n", name, "wait", "--for=condition=ready", f"pod/{name}-0", "--timeout=120s")
 
         def answers() -> bool:
@@ -81,22 +80,3 @@ def test_a_database_is_forwarded_to_a_local_port(
         check=False,
     )
     assert done.returncode == 4, done
-
-
-def test_the_shown_cassandra_snippet_works_through_the_forward(
-    aw: CommandLine, portal: Portal, name: str, tmp_path: Path
-) -> None:
-    small = ("--set", "replicas=2", "--set", "resources.cpu=200m")
-    aw.run("install", "cassandra", name, "--cluster", "real", "--namespace", name, *small, "--wait", seconds=590)
-    login = aw.json("connect", name)["credentials"]
-    (tmp_path / "password").write_text(login["password"])
-    with portal.client() as client:
-        offer = client.get(f"/api/v1/services/{aw.json('services', 'show', name)['id']}/forward/").json()
-    [snippet] = [one["text"] for one in offer["snippets"] if one["language"] == "python"]
-    with forwarded(aw, name) as (_, [port]):
-        program = snippet.replace("{host}", "127.0.0.1").replace("{port}", str(port["port"]))
-        program += "print([row.data_center for row in session.execute('select data_center from system.peers_v2')])\n"
-        done = subprocess.run(
-            [sys.executable, "-c", program], cwd=tmp_path, capture_output=True, text=True, timeout=120, check=False
-        )
-        assert done.stdout == "['dc1']\n", done.stderr

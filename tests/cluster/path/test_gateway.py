@@ -14,7 +14,8 @@ from tests.support.definitions import defined, definition
 from tests.support.portal import free_ports
 from tests.support.traefik import CONTROLLER, traefik
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("access")]
+# Alone: its Gateway would become the default for another test's domain.
+pytestmark = [pytest.mark.cluster, pytest.mark.release("access"), pytest.mark.alone]
 Kubectl = Callable[..., str]
 GROUP = "gateway.networking.k8s.io"
 KINDS = {

@@ -18,7 +18,8 @@ import websocket
 from tests.support.command_line import CommandLine
 from tests.support.portal import EMAIL, PASSWORD, Portal
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("access"), pytest.mark.images("jupyter")]
+# Alone: it asserts how long the portal takes.
+pytestmark = [pytest.mark.cluster, pytest.mark.release("access"), pytest.mark.images("jupyter"), pytest.mark.alone]
 PROMISED_SECONDS, OPEN_SECONDS, GIVE_UP_SECONDS = 5, 6, 40
 
 

@@ -10,7 +10,7 @@ from tests.cluster.charts.webapp_client import APP, ask, traffic
 from tests.cluster.path.commands import SMALL, done, node_port
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("access")]
-ROTATIONS = 10
+ROTATIONS = 3  # each of the two logins is closed, and opened again
 # Each request writes through a connection that stays open, and logs in anew. Nothing is retried.
 PROGRAM = """
 import glob, os, signal, sys, zipfile
@@ -46,7 +46,7 @@ ThreadingHTTPServer(("", int(os.environ["PORT"])), Handler).serve_forever()
 VALUES = {**APP, "env": {"PROGRAM": PROGRAM}, "image": {"repository": "library/python", "tag": "3.13-slim-patroni"}}
 
 
-def test_no_request_fails_in_ten_rotations_and_the_login_goes_with_its_binding(aw, kubectl, name, files, tmp_path):
+def test_no_request_fails_in_rotations_and_the_login_goes_with_its_binding(aw, kubectl, name, files, tmp_path):
     def users():
         return {user["name"]: [app["name"] for app in user["used_by"]] for user in aw.json("users", "list", files)}
 

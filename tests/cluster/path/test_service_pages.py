@@ -79,6 +79,7 @@ def test_files_of_an_object_store_are_listed_downloaded_and_uploaded(
         assert refused and refused.status == 403
 
 
+@pytest.mark.alone
 @pytest.mark.images("spark")
 def test_the_spark_master_ui_links_to_a_worker_and_an_application(aw: CommandLine, name: str, tmp_path: Path) -> None:
     install(aw, "spark", name, name, tmp_path)

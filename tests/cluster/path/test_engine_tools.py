@@ -1,0 +1,112 @@
+"""Reports, consoles, TLS and a forward. The tests run in order on one Kafka and one Cassandra."""
+
+from __future__ import annotations
+
+import json
+import secrets
+import subprocess
+import sys
+from contextlib import contextmanager
+
+import pytest
+
+from tests.cluster.charts.cassandra_client import CHEAP
+from tests.cluster.charts.certificates import serial
+from tests.cluster.path.commands import SMALL, done, forget, forwarded, rows
+from tests.cluster.path.console_access import assert_closed
+from tests.support.console import ConsolePerson
+
+pytestmark = [pytest.mark.cluster, pytest.mark.release("access"), pytest.mark.images("cassandra")]
+READ_THREE = """. /etc/kafka/settings/admin.sh; seq 10 | kafka console-producer --topic orders
+kafka console-consumer --topic orders --group 'the shop' --from-beginning --max-messages 3"""
+
+
+@contextmanager
+def installed(aw, kubectl, package, *options):
+    """Yield the name of a new service and of its namespace; both are removed afterwards."""
+    name = f"{package}-{secrets.token_hex(3)}"
+    try:
+        aw.run("install", package, name, "--cluster", "real", "--namespace", name, *options, "--wait", seconds=600)
+        yield name
+    finally:
+        forget(aw, name)
+        kubectl("delete", "namespace", name, "--wait=false", check=False)
+
+
+@pytest.fixture(scope="module")
+def kafka(aw, kubectl):
+    topics = "topics.declared[0].name=orders,topics.partitions=1"
+    with installed(aw, kubectl, "kafka", "--plan", "small", "--set", topics) as name:
+        yield name
+
+
+@pytest.fixture(scope="module")
+def cassandra(aw, kubectl, tmp_path_factory):
+    values = tmp_path_factory.mktemp("cassandra") / "values.json"
+    values.write_text(json.dumps({"settings": CHEAP["settings"]}))
+    with installed(aw, kubectl, "cassandra", "--plan", "small", "--values", str(values)) as name:
+        yield name
+
+
+def test_the_object_store_lists_its_buckets(aw, name):
+    done(aw, "install", "object-store", name, *SMALL)
+    assert rows(aw, name, "databases") == [["", "data"]]
+
+
+def test_kafka_lists_its_topics_and_the_lag_of_a_group(aw, kubectl, kafka):
+    assert (rows(aw, kafka, "databases"), rows(aw, kafka, "consumer-lag")) == ([["", "orders", "1", "1"]], [])
+    kubectl("-n", kafka, "exec", f"{kafka}-0", "--", "bash", "-c", READ_THREE)
+    assert rows(aw, kafka, "consumer-lag") == [["", "the shop", "orders", "7", "1", "0"]]
+
+
+def test_the_commands_of_kafka_are_signed_in(portal, aw, kafka, viewer):
+    written = (
+        "kafka topics --create --topic planets --partitions 2; echo Zürich | kafka console-producer --topic planets; "
+    )
+    read = "kafka console-consumer --topic planets --from-beginning --max-messages 1 2>/dev/null"
+    assert aw.run("console", kafka, "kafka", stdin=written + read).splitlines()[-1] == "Zürich"
+    assert "Topic: planets\tPartition: 1" in aw.run("console", kafka, "topics")
+    assert_closed(portal, viewer, aw.json("services", "show", kafka)["id"], "kafka")
+
+
+def test_cassandra_lists_its_keyspaces_and_loads_a_renewed_certificate(aw, kubectl, cassandra, tmp_path):
+    assert rows(aw, cassandra, "databases") == [["", "app", "dc1: 1"]]
+    (authority := tmp_path / "ca.crt").write_text(aw.run("connect", cassandra, "--authority"))
+    address = kubectl("-n", cassandra, "get", "pod", f"{cassandra}-0", "-o", "jsonpath={.status.podIP}")
+    first, inside = serial(address, 9042, authority), ("-n", cassandra, "exec", f"{cassandra}-0", "-c")
+    kubectl(*inside, "certificate", "--", "touch", "-d", "31 days ago", "/tls/server.pem")
+    aw.wait_for(lambda: kubectl(*inside, "certificate", "--", "find", "/tls/server.pem", "-mtime", "-1"), 30, "signed")
+    kubectl(*inside, "cassandra", "--", "nodetool", "reloadssl")  # what it does every ten minutes
+    assert serial(address, 9042, authority) != first
+
+
+def test_cqlsh_is_signed_in(portal, aw, cassandra, viewer):
+    made = """\
+create table app.planets (name text primary key);
+insert into app.planets (name) values ('Zürich');
+select * from app.planets;
+"""
+    assert "Zürich" in aw.run("console", cassandra, "cqlsh", stdin=made)
+    assert "UN " in aw.run("console", cassandra, "nodetool")
+    service = aw.json("services", "show", cassandra)["id"]
+    person = ConsolePerson(portal, portal.token(), service, console="cqlsh")  # at a terminal, as in the browser
+    person.read("cqlsh>")
+    person.type("select count(*) from app.planets;\r")
+    person.read(r"\(1 rows\)")
+    person.type("exit\r")
+    assert person.end()["exit_code"] == 0
+    assert_closed(portal, viewer, service, "cqlsh")
+
+
+def test_the_shown_cassandra_snippet_works_through_the_forward(aw, portal, cassandra, tmp_path):
+    (tmp_path / "password").write_text(aw.json("connect", cassandra)["credentials"]["password"])
+    with portal.client() as client:
+        offer = client.get(f"/api/v1/services/{aw.json('services', 'show', cassandra)['id']}/forward/").json()
+    [snippet] = [one["text"] for one in offer["snippets"] if one["language"] == "python"]
+    with forwarded(aw, cassandra) as (_, [port]):
+        program = snippet.replace("{host}", "127.0.0.1").replace("{port}", str(port["port"]))
+        program += "print([row.data_center for row in session.execute('select data_center from system.local')])\n"
+        result = subprocess.run(
+            [sys.executable, "-c", program], cwd=tmp_path, capture_output=True, text=True, timeout=120, check=False
+        )
+    assert result.stdout == "['dc1']\n", result.stderr
