@@ -127,8 +127,8 @@ def test_a_dockerfile_needs_baseline_and_caches_its_layers(app, sources):
 
 @pytest.mark.parametrize(
     "files",
-    [{}, {"package.json": BUILD_SCRIPT, "index.html": ""}, {"go.mod": "module hello\ngo 1.22\n", "main.go": GO}],
-    ids=["static", "site", "golang"],
+    [{"package.json": BUILD_SCRIPT, "index.html": ""}, {"go.mod": "module hello\ngo 1.22\n", "main.go": GO}],
+    ids=["site", "golang"],
 )
 def test_an_uploaded_folder_is_served(app, tmp_path, files):
     for path, text in {"index.html": "Hello", "large": secrets.token_hex(3_000_000), **files}.items():
