@@ -22,6 +22,7 @@ pytestmark = [
     pytest.mark.cluster,
     pytest.mark.release("applications"),
     pytest.mark.images("gitea"),
+    pytest.mark.alone,
     pytest.mark.usefixtures("shared_store"),
 ]
 CHARTS = ROOT / "helm-charts"
