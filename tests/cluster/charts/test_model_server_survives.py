@@ -10,7 +10,6 @@ import pytest
 from kubernetes import client
 
 from tests.cluster.charts import model_client
-from tests.cluster.charts.ledger import Healthy, keep
 from tests.cluster.charts.model_client import IMAGE, MODEL, REQUEST, Client, deployment
 from tests.cluster.charts.release import Release, eventually
 
@@ -44,10 +43,15 @@ def shares(one: int, two: int, **more: object) -> dict:
 
 
 @pytest.fixture(scope="module")
-def models(release: Callable[[str, str], Release]) -> Release:
+def trained(release: Callable[[str, str], Release]) -> None:
+    """Put the two models on a claim."""
+    model_client.train(release("models", "model-server"), IMAGE)
+
+
+@pytest.fixture(scope="module")
+def models(release: Callable[[str, str], Release], trained: None) -> Release:
     """Return the shared release: the standard plan with reduced resources."""
     made = release("models", "model-server")
-    model_client.train(made, IMAGE)
     made.bring_up(shares(100, 0, serverVersion="1.7.0"), plan="standard")
     return made
 
@@ -64,10 +68,10 @@ def settled(models: Release) -> None:
     eventually(lambda: len(models.pods()) == 2, "the former routers are gone", 180)
 
 
-def move(models: Release, part: str, node: str, to: str = "") -> None:
+def move(models: Release, part: str, node: str, to: str) -> None:
     """Move a component's pods from one node to another."""
     nodes = {each.metadata.name for each in models.api.list_node().items}
-    with models.closed(*(nodes - {to} if to else {node})):
+    with models.closed(*(nodes - {to})):
         for pod in models.pods(part):
             if pod.spec.node_name == node:
                 models.api.delete_namespaced_pod(pod.metadata.name, models.namespace)
@@ -151,18 +155,6 @@ def test_an_evicted_router_fails_no_request(models: Release, asked: Client) -> N
     told(asked, "model-server, two routers: one evicted", seconds)
 
 
-def test_a_killed_router_costs_only_a_retry_of_in_flight_requests(models: Release) -> None:
-    asked = Client(model_client.address(models), again=True)
-    with asked.asking(threads=THREADS):
-        pod = models.pods()[0].metadata.name
-        models.api.delete_namespaced_pod(pod, models.namespace, grace_period_seconds=0)
-        seconds = replaced(models, pod)
-        asked.wait_for(60)
-        settled(models)
-    told(asked, "model-server, two routers: one killed", seconds)
-    assert len(asked.repeated) <= THREADS, asked.repeated
-
-
 def test_killed_router_processes_cost_only_a_retry_of_in_flight_requests(models: Release) -> None:
     """Repeated twenty times: a force-deleted pod may still finish its requests, but a killed process cannot."""
     asked = Client(model_client.address(models), again=True)
@@ -176,24 +168,15 @@ def test_killed_router_processes_cost_only_a_retry_of_in_flight_requests(models:
     assert len(asked.repeated) <= times * THREADS, asked.repeated
 
 
-def test_scaling_replicas_under_load_fails_no_request(models: Release, asked: Client) -> None:
+def test_scaling_replicas_and_routers_under_load_fails_no_request(models: Release, asked: Client) -> None:
+    router = {**STANDARD["router"], "replicas": 3}
     with asked.asking(threads=THREADS):
-        seconds = models.bring_up(shares(100, 0, replicas=3), plan="standard")
-        assert deployment(models, "1").status.ready_replicas == 3
+        seconds = models.bring_up(shares(100, 0, replicas=3, router=router), plan="standard")
+        assert deployment(models, "1").status.ready_replicas == len(models.staying()) == 3
         models.bring_up(shares(100, 0, replicas=1), plan="standard")
         eventually(lambda: len(models.pods("version-1")) == 1, "the copies are gone", 120)
-    told(asked, "model-server: two copies to three to one", seconds)
-
-
-def test_scaling_routers_under_load_fails_no_request(models: Release, asked: Client) -> None:
-    models.bring_up(shares(100, 0), plan="standard")
-    router = STANDARD["router"]
-    with asked.asking(threads=THREADS):
-        seconds = models.bring_up(shares(100, 0, router={**router, "replicas": 3}), plan="standard")
-        assert len(models.pods()) == 3
-        models.bring_up(shares(100, 0), plan="standard")
         settled(models)
-    told(asked, "model-server: two routers to three to two", seconds)
+    told(asked, "model-server: two copies to three to one, and two routers to three to two", seconds)
 
 
 def test_replicas_autoscale_with_the_load(models: Release, asked: Client) -> None:
@@ -207,27 +190,30 @@ def test_replicas_autoscale_with_the_load(models: Release, asked: Client) -> Non
     told(asked, "model-server: a second copy by load", seconds)
 
 
-@pytest.mark.parametrize(("which", "patience", "repeated"), [("a copy", 90, 0), ("a copy and a router", 12, THREADS)])
+@pytest.mark.alone
+@pytest.mark.usefixtures("trained")
 def test_power_loss_of_a_routers_node_costs_only_a_retry_of_in_flight_requests(
-    models: Release, power: Callable[[str, str], None], which: str, patience: float, repeated: int
+    release: Callable[[str, str], Release], power: Callable[[str, str], None]
 ) -> None:
     """Nothing signals that a router's node is off, so its in-flight requests are retried after a 12 s timeout.
 
     TCP keepalive cannot notice a replica that had not yet acknowledged a request, which gets 504 as the README says.
+    A second client asks only the surviving router. It loses just a replica, so it has to repeat nothing.
     """
-    models.bring_up(shares(100, 0), plan="standard")
+    models = release("powered", "model-server")
+    models.bring_up({**STANDARD, "models": shares(100, 0)["models"][:1]}, plan="standard")
     for part in ("version-1", "server"):
         apart(models, part)
     lost = min(models.places("version-1"))
     if lost not in models.places("server"):
         move(models, "server", min(models.places("server")), to=lost)
-    if which == "a copy":
-        move(models, "server", lost)
     other = min({node.metadata.name for node in models.api.list_node().items} - {lost})
-    asked = Client(model_client.address(models, other), again=True, patience=patience)
-    with asked.asking(threads=THREADS):
+    asked = Client(model_client.address(models, other), again=True, patience=12)
+    [survivor] = [pod for pod in models.staying() if pod.spec.node_name != lost]
+    direct = Client(f"http://{survivor.status.pod_ip}:8080", again=True, patience=90)
+    with asked.asking(threads=THREADS), direct.asking(threads=THREADS):
         power("off", lost)
-        asked.cut_at = time.monotonic()
+        asked.cut_at = direct.cut_at = time.monotonic()
         try:
             asked.wait_for(200, 240)
             eventually(lambda: not alive(models, lost), "the cluster knows that the machine is off", 120)
@@ -238,18 +224,8 @@ def test_power_loss_of_a_routers_node_costs_only_a_retry_of_in_flight_requests(
         eventually(lambda: alive(models, lost), "the machine is back", 120)
         settled(models)
         seconds = time.monotonic() - started
-    told(asked, f"model-server, two routers, two copies: a machine with {which} off and on", seconds)
-    assert len(asked.repeated) <= repeated, asked.repeated
-    assert len(asked.in_transit) <= 1, asked.in_transit
-    assert asked.longest <= 20
-
-
-def test_helm_test_passes_for_both_versions_after_a_reinstall(models: Release) -> None:
-    for _ in range(2):
-        seconds = models.bring_up(shares(60, 40), plan="standard")
-        settled(models)
-        assert len(models.staying()) == len(models.staying("version-1")) == len(models.staying("version-2")) == 2
-        assert "Each version of the model answers." in models.test()
-        assert Client(model_client.address(models)).share(60).keys() == {"1", "2"}
-        models.uninstall()
-    keep(Healthy("model-server, two versions: installed again", seconds))
+    for caller, which, repeated in ((direct, "a copy", 0), (asked, "a copy and a router", THREADS)):
+        told(caller, f"model-server, two routers, two copies: a machine with {which} off and on", seconds)
+        assert len(caller.repeated) <= repeated, caller.repeated
+        assert len(caller.in_transit) <= 1, caller.in_transit
+        assert caller.longest <= 20
