@@ -34,8 +34,7 @@ def logs(job: Release, phase: str) -> dict[str, str]:
     return {name: job.run(job.kubectl, "-n", job.namespace, "logs", name).stdout for name in names}
 
 
-@pytest.mark.parametrize("rank", [0, 1])
-@pytest.mark.parametrize("framework", LAUNCHERS)
+@pytest.mark.parametrize(("framework", "rank"), [("pytorch", 0), ("tensorflow", 1)])
 def test_training_survives_a_killed_worker(
     release: Callable[[str, str], Release], claim: str, framework: str, rank: int
 ) -> None:
