@@ -33,6 +33,7 @@ def test_postgresql_stores_a_backup_with_platform_assigned_user_ids(release: Cal
     assert_runs_with_assigned_ids(made)
 
 
+@pytest.mark.alone
 @pytest.mark.release("spark-jobs")
 @pytest.mark.images("spark", "spark-connectors")
 def test_spark_has_a_history_with_platform_assigned_user_ids(release: Callable[[str, str], Release]) -> None:

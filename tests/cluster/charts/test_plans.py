@@ -1,6 +1,7 @@
-"""The largest plans start with all their servers, reduced resources and assigned user ids, and pass `helm test`.
+"""Plans with a shape of their own start with reduced resources and assigned user ids, and pass `helm test`.
 
-test_promises.py installs the plan Small, and the conformance suite each engine's plan Standard.
+test_promises.py installs the plan Small, and the conformance suite each engine's plan Standard. A plan that
+differs from those only by amounts is not installed.
 """
 
 import time
@@ -11,32 +12,25 @@ import yaml
 from kubernetes import client
 
 from tests.charts.chart import CHARTS, ROOT
-from tests.cluster.catalogue import case
+from tests.cluster.catalogue import ENGINES, case
 from tests.cluster.charts import model_client
 from tests.cluster.charts.assigned_ids import ASSIGNED, assert_runs_with_assigned_ids
 from tests.cluster.charts.ledger import Healthy, keep
 from tests.cluster.charts.release import SLOW, Release, eventually
 from tests.cluster.charts.sizes import LESS, NOT_ALONE
 
-pytestmark = [pytest.mark.cluster, pytest.mark.usefixtures("assigned_ids", "metrics_permissions")]
+pytestmark = [pytest.mark.cluster, pytest.mark.usefixtures("assigned_ids")]
 INSTEAD = {
     "cassandra": [],  # each node takes minutes; conformance grows it, and test_cassandra_survives.py has the zones
-    "kafka": ["standard"],  # test_kafka_apart.py grows it to five controllers, and adds a broker
-    "object-store": ["standard"],  # test_object_store_survives.py changes it to Large
+    "job": ["small"],  # test_promises.py leaves it out
+    "kafka": [],  # Large has more of the same brokers and controllers
+    "object-store": [],  # test_object_store_survives.py changes it to Large
     "spark": [],  # test_spark_plans.py
-    "spark-job": ["standard"],  # Large has ten of the same executors
+    "spark-job": ["small"],  # the others have more of the same executors
+    "valkey": [],  # test_valkey_cluster.py
 }
-
-
-def largest_plans(chart: str) -> list[str]:
-    """Return the plans of a chart that are installed here."""
-    plans = {path.stem for path in (ROOT / chart / "plans").glob("*.yaml")}
-    return INSTEAD.get(chart, sorted(plans - {"small", "standard"}))
-
-
-PLANS = [case(chart, plan) for chart in CHARTS if chart not in NOT_ALONE for plan in largest_plans(chart)]
-# The parts of a plan that the values below may override: its resources and its autoscaling maximum.
-AMOUNTS = {"cpu", "memory", "size", "scratch", "maximum"}
+# The parts of a plan that do not change its shape: its resources and its limits.
+AMOUNTS = {"cpu", "memory", "size", "scratch", "maximum", "maxConnections"}
 
 
 def leaves(values: Mapping, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], object]]:
@@ -49,9 +43,19 @@ def leaves(values: Mapping, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[
 
 
 def asked(chart: str, plan: str) -> dict[tuple[str, ...], object]:
-    """Return the values of a plan, except the amounts that these tests reduce."""
+    """Return the values of a plan, except its amounts."""
     plan_values = yaml.safe_load((ROOT / chart / "plans" / f"{plan}.yaml").read_text())
     return {way: value for way, value in leaves(plan_values) if way[-1] not in AMOUNTS}
+
+
+def distinct_plans(chart: str) -> list[str]:
+    """Return the plans of a chart that are installed here."""
+    larger = {path.stem for path in (ROOT / chart / "plans").glob("*.yaml")} - {"small", "standard"}
+    covered = asked(chart, "standard" if chart in ENGINES else "small")
+    return INSTEAD.get(chart, [plan for plan in sorted(larger) if asked(chart, plan) != covered])
+
+
+PLANS = [case(chart, plan) for chart in CHARTS if chart not in NOT_ALONE for plan in distinct_plans(chart)]
 
 
 def grown(made: Release) -> bool:

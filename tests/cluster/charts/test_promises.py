@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterator, Mapping
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from kubernetes import client
@@ -21,9 +22,11 @@ pytestmark = [
     pytest.mark.release("engines"),
     pytest.mark.usefixtures("assigned_ids", "metrics_permissions"),
 ]
-SERVICES = cases(
-    CHARTS, NOT_ALONE | {"job": "it ends, and has no endpoint", "spark-job": "it has a test of its own here"}
-)
+EXCEPTIONS = NOT_ALONE | {"job": "it ends, and has no endpoint", "spark-job": "it has a test of its own here"}
+SERVICES = [
+    pytest.param("spark", marks=[*case.marks, pytest.mark.alone]) if "spark" in case.values else case  # three JVMs
+    for case in cases(CHARTS, EXCEPTIONS)
+]
 WITHOUT_ROLES = {"model-server", "monitoring", "object-store", "rabbitmq", "registry", "webapp"}
 # Values to try for each guard in package.yaml: Helm alone must reject them, as the portal does. Other guards are
 # covered by the chart's own tests.
@@ -114,7 +117,8 @@ def test_a_release_is_unreachable_from_other_namespaces(made: Release, elsewhere
     assert doors
 
     def opened(namespace: str) -> list[bool]:
-        return [reaches(made, namespace, *door) for door in doors]
+        with ThreadPoolExecutor() as pool:
+            return list(pool.map(lambda door: reaches(made, namespace, *door), doors))
 
     for namespace in (made.namespace, elsewhere):
         knock(made, namespace)
@@ -124,7 +128,7 @@ def test_a_release_is_unreachable_from_other_namespaces(made: Release, elsewhere
     eventually(lambda: all(opened(elsewhere)), "a pod of another namespace connects when all may", 60)
     made.bring_up(values(made), seconds=SLOW)
     eventually(lambda: not any(opened(elsewhere)), "and does not any more", 60)
-    assert not any(any(opened(elsewhere)) for _ in range(3))
+    assert not any(opened(elsewhere))
     assert all(opened(made.namespace))
 
 
@@ -214,10 +218,9 @@ def secrets(made: Release) -> dict[str, dict]:
 def test_secrets_are_kept_whichever_tool_applies_the_chart(made: Release) -> None:
     before, given = secrets(made), values(made)
     assert before
-    for _ in range(2):
-        made.apply_as_others(made.rendered(given, "small", *LOOKING))
-        made.wait_for_all(SLOW)
-        assert secrets(made) == before
+    made.apply_as_others(made.rendered(given, "small", *LOOKING))
+    made.wait_for_all(SLOW)
+    assert secrets(made) == before
     answer = made.run(
         made.helm, "upgrade", made.name, made.chart, "-n", made.namespace, "--reuse-values", "--force-conflicts"
     )

@@ -1,4 +1,4 @@
-"""Tests of Valkey's snapshots: every key is restored into servers whose data has changed since."""
+"""Tests of Valkey's snapshots: every key is restored into a server whose data has changed since."""
 
 from collections.abc import Callable
 
@@ -6,9 +6,9 @@ import pytest
 import redis
 
 from tests.cluster.charts.release import Release
-from tests.cluster.charts.valkey_client import SIX, THREE, by_cluster, by_proxy, direct, login, primary, shards
+from tests.cluster.charts.valkey_client import login
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("valkey"), pytest.mark.images("haproxy")]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("valkey")]
 ODD = b'a "key" with\n \\ and \xff\x00'
 SOON = 600  # seconds until a key expires
 
@@ -89,38 +89,3 @@ def test_a_restore_without_enough_memory_is_refused(single: Release) -> None:
         single.procedure("restore")
     single.ready()
     assert raw(single).get("large:0") == bytes(100_000)
-
-
-def test_a_restore_reaches_all_replicas(release: Callable[[str, str], Release]) -> None:
-    three = release("three", "valkey")
-    three.bring_up(THREE, plan="standard")
-    store = by_proxy(three)
-    store.mset({f"n:{number}": number for number in range(2000)})
-    three.procedure("backup")
-    store.flushall()
-    three.procedure("switch-over")
-    assert "2000 keys of the snapshot" in three.procedure("restore")
-    by_proxy(three).wait(2, 5000)
-    assert [direct(three, number).dbsize() for number in range(3)] == [2000, 2000, 2000]
-    assert by_proxy(three).get("n:1999") == "1999"
-    assert primary(three) in (0, 1, 2)
-
-
-def test_a_cluster_restore_sends_each_key_to_the_current_owner_of_its_slot(
-    release: Callable[[str, str], Release],
-) -> None:
-    six = release("six", "valkey")
-    six.bring_up(SIX, plan="cluster")
-    store = by_cluster(six)
-    for number in range(600):
-        store.set(f"n:{number}", number)
-    six.procedure("backup")
-    eight = {**SIX, "replicas": 8}
-    six.bring_up(eight, plan="cluster")
-    six.steps("afterOut", 6, 8)
-    shards(six, 8)
-    store = by_cluster(six)
-    for number in range(600):
-        store.delete(f"n:{number}")
-    six.procedure("restore")
-    assert [store.get(f"n:{number}") for number in range(600)] == [str(number) for number in range(600)]

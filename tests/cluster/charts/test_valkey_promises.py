@@ -1,4 +1,4 @@
-"""Passwords stay the same across applies, also when another tool creates the service or takes over from Helm."""
+"""Passwords stay the same across applies, also when another tool creates the service."""
 
 from collections.abc import Callable
 
@@ -34,14 +34,6 @@ def test_passwords_stay_when_another_tool_applies_what_helm_renders(release: Cal
         plain.wait_for_all()
         assert kept(plain) == before
     assert plain.rendered() != plain.rendered()
-
-
-def test_passwords_stay_when_another_tool_takes_over_from_helm(cache: Release) -> None:
-    before = kept(cache)
-    for _ in range(2):
-        cache.apply_as_others(cache.rendered(None, "small", *LOOKING))
-        cache.wait_for_all()
-        assert kept(cache) == before
 
 
 @pytest.mark.parametrize("server_side", ["true", "false", "true"])

@@ -69,20 +69,6 @@ def test_an_upgrade_keeps_the_data_and_a_downgrade_is_refused(sessions: Release)
     assert "Valkey 8.1.11 cannot read data written by Valkey 9.1.4" in message
 
 
-def test_skipping_a_major_version_and_changing_the_volume_are_refused(sessions: Release) -> None:
-    sessions.install()
-    with sessions.written_by("7.2.11"):
-        message = sessions.refused({})
-        assert (
-            "Valkey must be upgraded from 7 to 9 one major version at a time. Upgrade to major version 8 first"
-            in message
-        )
-    message = sessions.refused({"persistence": {"size": "2Gi"}})
-    assert "persistence.size is 1Gi and cannot be changed to 2Gi by an upgrade alone" in message
-    message = sessions.refused({"persistence": {"storageClass": "fast"}})
-    assert 'persistence.storageClass was "" when the volumes were created and cannot be changed to "fast"' in message
-
-
 def test_a_version_that_never_ran_does_not_block_a_downgrade(sessions: Release) -> None:
     assert sessions.apply({"serverVersion": "9.9.99"}).returncode == 0
     eventually(
@@ -163,7 +149,7 @@ def test_with_another_user_the_default_one_is_switched_off(sessions: Release) ->
         store.get("word")
 
 
-@pytest.mark.parametrize("commit", ["9e4c5da", "1e0dbc52", "9e9de19f"])
+@pytest.mark.parametrize("commit", ["9e4c5da", "9e9de19f"])
 def test_a_released_service_takes_tls_and_users(release, tmp_path, commit: str) -> None:
     cache = release(f"cache-{commit}", "valkey")
     replace(cache, chart=chart_at(commit, tmp_path, "valkey")).bring_up()

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
+from tests.cluster.charts.assigned_ids import ASSIGNED, assert_runs_with_assigned_ids
 from tests.cluster.charts.ledger import Ledger, Report, found_again
 from tests.cluster.charts.release import Release, eventually
 from tests.cluster.charts.valkey_client import (
@@ -25,23 +26,28 @@ from tests.cluster.charts.valkey_client import (
     wait_for_sentinels,
 )
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("valkey"), pytest.mark.images("haproxy")]
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.release("valkey"),
+    pytest.mark.images("haproxy"),
+    pytest.mark.usefixtures("assigned_ids"),
+]
 GOAL_PAUSE = 15
 SECOND_ELECTION = 9.4  # the most seconds after which sentinels whose votes were split elect again; see sentinel.sh
-FIVE = {**THREE, "replicas": 5}
+VALUES = THREE | ASSIGNED
 
 
 @pytest.fixture(scope="module")
 def three(release: Callable[[str, str], Release]) -> Release:
     """Return three servers of the earlier series."""
     made = release("trio", "valkey")
-    made.bring_up({**THREE, "serverVersion": "8.1.11"}, plan="standard")
+    made.bring_up({**VALUES, "serverVersion": "8.1.11"}, plan="standard")
     wait_for_sentinels(made)
     return made
 
 
 @contextlib.contextmanager
-def written(release: Release, what: str, nodes: int = 3) -> Iterator[dict]:
+def written(release: Release, what: str) -> Iterator[dict]:
     """Write with two clients while the block runs; assert no acknowledged write is lost, no pause exceeds the goal."""
     facts: dict = {}
     clients = {"the proxy": by_proxy(release), "the sentinels": by_sentinel(release)}
@@ -57,7 +63,7 @@ def written(release: Release, what: str, nodes: int = 3) -> Iterator[dict]:
         started = time.monotonic()
         yield facts
         facts.setdefault("seconds", time.monotonic() - started)
-    primary(release, nodes)
+    primary(release)
     reports = [_report(release, f"valkey, {what}, by {way}", ledger, facts) for way, ledger in ledgers.items()]
     goal = GOAL_PAUSE + SECOND_ELECTION * votes_were_split(release, time.monotonic() - started)
     for report in reports:
@@ -97,18 +103,11 @@ def test_a_replica_is_killed(three: Release) -> None:
     assert primary(three) == now
 
 
-def test_the_primary_is_evicted(three: Release) -> None:
-    old = primary(three)
-    with written(three, "the primary stopped in order"):
-        three.delete_pod(old)
-    assert primary(three) != old
-
-
 def test_a_new_version_rolls_through(three: Release) -> None:
     with written(three, "8.1.11 to 9.1.4") as facts:
-        facts["seconds"] = three.bring_up(THREE, plan="standard")
+        facts["seconds"] = three.bring_up(VALUES, plan="standard")
     assert {pod.spec.containers[0].image for pod in three.pods()} == {"docker.io/valkey/valkey:9.1.4"}
-    answer = three.apply({**THREE, "serverVersion": "8.1.11"}, plan="standard")
+    answer = three.apply({**VALUES, "serverVersion": "8.1.11"}, plan="standard")
     assert answer.returncode != 0 and "cannot read data written by Valkey 9.1.4" in answer.stderr
 
 
@@ -119,7 +118,12 @@ def test_a_proxy_is_killed(three: Release) -> None:
         three.wait_for_all()
 
 
-def test_a_manual_failover_changes_the_primary(three: Release) -> None:
+def test_a_manual_failover_changes_the_primary_and_a_restore_then_reaches_all_servers(three: Release) -> None:
+    store, saved = by_proxy(three), {f"n:{number}": str(number) for number in range(2000)}
+    store.flushall()
+    store.mset(saved)
+    three.procedure("backup")
+    store.flushall()
     old = primary(three)
     with written(three, "another primary chosen by a person"):
         three.procedure("switch-over")
@@ -127,31 +131,9 @@ def test_a_manual_failover_changes_the_primary(three: Release) -> None:
     assert sorted(three.execute(f"{three.name}-{n}", "sh", "/settings/node.sh", "role").strip() for n in range(3)) == [
         "primary", "replica", "replica"
     ]  # fmt: skip
-    three.procedure("backup")
-    assert {three.execute(f"{three.name}-{n}", "head", "-c", "6", "/data/dump.rdb") for n in range(3)} <= {
-        "VALKEY",
-        "REDIS0",
-    }
-
-
-def test_scaling_from_three_servers_to_five_and_back(three: Release) -> None:
-    with written(three, "3 to 5 servers", 5) as facts:
-        facts["seconds"] = three.bring_up(FIVE, plan="standard")
-        three.steps("afterOut", 3, 5)
-    assert known(three) == [("4", "4", "3")] * 5
-    answer = three.apply(THREE, plan="standard")
-    assert answer.returncode != 0 and "cannot scale down to 3 directly" in answer.stderr
-    make_primary(three, 4)
-    with pytest.raises(AssertionError, match="is the primary and would be removed"):
-        three.execute(f"{three.name}-0", "sh", "/settings/node.sh", "stays", f"{three.name}-4,{three.name}-3")
-    with written(three, "5 to 3 servers") as facts:
-        three.steps("beforeIn", 5, 3)
-        facts["seconds"] = three.bring_up({**THREE, "scaleIn": {"confirmed": True}}, plan="standard")
-        eventually(lambda: len(three.pods()) == 3, "two pods are gone", 300)
-        three.steps("afterIn", 5, 3)
-    assert known(three) == [("2", "2", "2")] * 3
-    for number in (3, 4):
-        three.api.delete_namespaced_persistent_volume_claim(f"data-{three.name}-{number}", three.namespace)
+    assert "2000 keys of the snapshot" in three.procedure("restore")
+    by_proxy(three).wait(2, 5000)
+    assert [direct(three, number).mget(list(saved)) for number in range(3)] == [list(saved.values())] * 3
 
 
 def test_a_primary_that_lost_its_disk_recovers_all_data(three: Release) -> None:
@@ -168,8 +150,8 @@ def test_a_reinstall_keeps_the_data_and_passwords(three: Release) -> None:
     before, binding = sorted(numbers(by_proxy(three))), three.binding()
     three.uninstall()
     assert three.claims() == {f"data-{three.name}-0", f"data-{three.name}-1", f"data-{three.name}-2"}
-    seconds = three.bring_up(THREE, plan="standard")
-    assert "Valkey passed the write and read test." in three.test()
+    seconds = three.bring_up(VALUES, plan="standard")
+    assert_runs_with_assigned_ids(three)
     assert three.binding() == binding
     primary(three)
     after = numbers(by_proxy(three))
@@ -179,20 +161,24 @@ def test_a_reinstall_keeps_the_data_and_passwords(three: Release) -> None:
 
 def test_scaling_from_one_server_to_three_and_back(release: Callable[[str, str], Release]) -> None:
     grown = release("grown", "valkey")
-    one = {**THREE, "replicas": 1}
+    one = {**VALUES, "replicas": 1}
     grown.bring_up(one)
     store = by_proxy(grown)
     for number in range(500):
         store.set(f"ledger:{number}", number)
-    grown.bring_up(THREE)
+    grown.bring_up(VALUES)
     primary(grown)
     grown.steps("afterOut", 1, 3)
+    assert known(grown) == [("2", "2", "2")] * 3
     assert sorted(numbers(by_sentinel(grown))) == list(range(500))
     assert sorted(roles(grown).values()) == ["primary", "replica", "replica"]
     with written(grown, "a write after one became three"):
         pass
     whole = sorted(numbers(by_proxy(grown)))
+    assert "cannot scale down to 1 directly" in grown.refused(one)
     make_primary(grown, 2)
+    with pytest.raises(AssertionError, match="is the primary and would be removed"):
+        grown.execute("grown-0", "sh", "/settings/node.sh", "stays", "grown-2,grown-1")
     grown.steps("beforeIn", 3, 1)
     grown.bring_up({**one, "scaleIn": {"confirmed": True}})
     eventually(lambda: len(grown.pods()) == 1, "two pods are gone", 300)

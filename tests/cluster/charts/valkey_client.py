@@ -135,7 +135,7 @@ class ClusterWriter:
             self.store.set(key, number)
             node = self.store.get_node_from_key(key)
             copies = self.store.get_redis_connection(node).wait(1, 1000)
-        except redis.RedisError:
+        except (redis.RedisError, redis.exceptions.RedisClusterException):
             # A new client rediscovers the servers when their old addresses stop responding.
             self.store = by_cluster(self.release)
             raise
