@@ -76,6 +76,5 @@ def test_a_missing_secret_is_refused(release: Callable[[str, str], Release], cha
 @pytest.mark.usefixtures("tenant")
 def test_the_account_may_give_patroni_its_permissions(release: Callable[[str, str], Release]) -> None:
     orders = release("orders", "postgresql")
-    orders.bring_up(CHEAP)
     orders.bring_up({**CHEAP, "replicas": 2})
     assert orders.told("server") == {"orders-0": "primary", "orders-1": "replica"}

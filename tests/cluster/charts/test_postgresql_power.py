@@ -1,6 +1,6 @@
-"""Tests of three PostgreSQL servers whose primary's node loses power or network while a client writes. No portal runs.
+"""Tests of three PostgreSQL servers that lose the primary's network or the API server while a client writes.
 
-$ANYWHERE_CLUSTER_TOOL is a command that cuts the power of a machine or its network: TOOL node off|on|cut|heal NAME.
+No portal runs. The conformance suite cuts the primary's power.
 """
 
 import os
@@ -14,7 +14,7 @@ from tests.cluster.charts.postgresql_client import Writer, numbers, primary, rea
 from tests.cluster.charts.release import Release, eventually
 from tests.support.power import off
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("postgresql")]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("postgresql"), pytest.mark.alone]
 # A client that stays with the primary when its node is cut off. It notes each acknowledged write on the volume.
 BESIDE = """
 : >$VOLUME/acknowledged
@@ -36,28 +36,27 @@ def shop(release: Callable[[str, str], Release]) -> Release:
     return made
 
 
-@pytest.mark.parametrize(("what", "back", "first"), [("off", "on", 100_000), ("cut", "heal", 200_000)])
-def test_a_replica_takes_over_by_itself_when_the_primarys_machine_is_down(
-    shop: Release, power: Callable[[str, str], None], what: str, back: str, first: int
+def test_a_replica_takes_over_by_itself_when_the_primarys_machine_is_cut_off(
+    shop: Release, power: Callable[[str, str], None]
 ) -> None:
-    old = primary(shop)
+    old, first = primary(shop), 200_000
     node = next(pod.spec.node_name for pod in shop.pods() if pod.metadata.name == old)
     ledger = Ledger(write=Writer(shop, apart_from=node), first=first)
     with ledger.running():
         shop.execute(old, "bash", "-c", BESIDE, str(first), container="postgresql")
         ledger.wait_for(100)
         try:
-            power(what, node)
+            power("cut", node)
             lost_at = time.time()
             ledger.wait_for(100, 120)
             load = os.getloadavg()[0]
         finally:
-            power(back, node)
+            power("heal", node)
         eventually(lambda: sorted(roles(shop).values()) == ["primary", "replica", "replica"], "one primary", 300)
         wait_for_copies(shop, 2, behind=10**7, seconds=300)
     assert primary(shop) != old
     found = [number for number in numbers(shop) if first <= number < first + 100_000]
-    report = ledger.report(f"postgresql, three servers: the primary's machine {what}, at a load of {load:.1f}", found)
+    report = ledger.report(f"postgresql, three servers: the primary's machine cut, at a load of {load:.1f}", found)
     assert report.lost == 0 and report.longest_pause <= 35
 
     noted = shop.execute(old, "bash", "-c", "cat $VOLUME/acknowledged", container="postgresql")

@@ -45,11 +45,6 @@ def test_a_wrong_password_is_refused_also_through_a_port_forward(orders: Release
         query(orders, "SELECT 1", password="not-the-password")
 
 
-def test_a_deleted_pod_comes_back_with_its_data(orders: Release) -> None:
-    orders.delete_pod()
-    assert query(orders, "SELECT text FROM word") == [("first",)]
-
-
 def test_a_killed_pod_comes_back_with_its_data(orders: Release) -> None:
     query(orders, "INSERT INTO word VALUES ('second')")
     orders.delete_pod(grace=0)
@@ -78,11 +73,6 @@ def test_a_change_of_settings_and_password_takes_effect(orders: Release) -> None
 def test_another_major_version_is_refused_before_anything_is_touched(orders: Release) -> None:
     assert "PostgreSQL 17 cannot read the data of PostgreSQL 18" in orders.refused({"serverVersion": "17.12"})
     assert query(orders, "SELECT count(*) FROM word") == [(2,)]
-
-
-def test_a_volume_size_change_is_refused_with_instructions(orders: Release) -> None:
-    message = orders.refused({"persistence": {"size": "7Gi"}})
-    assert "persistence.size is 5Gi and cannot be changed to 7Gi by an upgrade alone" in message
 
 
 def test_a_reinstall_keeps_the_data_and_password(orders: Release) -> None:

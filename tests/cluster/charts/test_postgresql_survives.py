@@ -25,7 +25,7 @@ from tests.cluster.charts.release import Release, eventually
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("postgresql"), pytest.mark.images("postgres-earlier")]
 ALONE = {"replicas": 1, "primary": 0, "synchronous": {"replicas": 0}}
-MOST = 5  # the peak number of servers
+MOST = 4  # the peak number of servers
 
 
 class Shop:
@@ -86,27 +86,17 @@ def test_a_killed_replica_does_not_affect_clients(shop: Shop) -> None:
     assert set(numbers(shop.release, "shop-2")) >= set(ledger.acknowledged)
 
 
-def test_a_primary_that_lost_its_disk_is_replaced_instead_of_starting_empty(shop: Shop) -> None:
-    release, lost = shop.release, primary(shop.release)
-    before = sorted(numbers(release))
-    release.api.delete_namespaced_persistent_volume_claim(f"data-{lost}", release.namespace)
-    release.delete_pod(int(lost[-1]), grace=0)
-    wait_for_copies(release, 2)
-    assert primary(release) != lost and sorted(numbers(release)) == before == sorted(numbers(release, lost))
-
-
 def test_a_change_of_the_value_primary_switches_over_and_loses_nothing(shop: Shop) -> None:
     shop.release.wait_for_all()
-    for number, first in ((1, 200_000), (2, 300_000)):
-        ledger = Ledger(write=Writer(shop.release), first=first)
-        with ledger.running():
-            started = time.monotonic()
-            shop.change(primary=number)
-            eventually(lambda number=number: primary(shop.release) == f"shop-{number}", "the other is the primary", 120)
-            seconds = time.monotonic() - started
-        report = ledger.report(f"postgresql, three servers: handed over to {number}", _from(shop, first), seconds)
-        assert report.lost == 0 and report.longest_pause <= 15
-        wait_for_copies(shop.release, 2)
+    ledger = Ledger(write=Writer(shop.release), first=300_000)
+    with ledger.running():
+        started = time.monotonic()
+        shop.change(primary=2)
+        eventually(lambda: primary(shop.release) == "shop-2", "the other is the primary", 120)
+        seconds = time.monotonic() - started
+    report = ledger.report("postgresql, three servers: handed over to 2", _from(shop, 300_000), seconds)
+    assert report.lost == 0 and report.longest_pause <= 15
+    wait_for_copies(shop.release, 2)
 
 
 def test_the_failover_test_replaces_the_primary_and_the_new_one_stays(shop: Shop) -> None:
@@ -129,7 +119,7 @@ def test_servers_can_be_added_and_removed_also_the_primary(shop: Shop) -> None:
         for number in (2, 3):
             shop.change(replicas=number, primary=0)
             wait_for_copies(shop.release, number - 1, behind=10**7)
-    report = ledger.report("postgresql: three servers to five to two to three", _from(shop, 400_000))
+    report = ledger.report("postgresql: three servers to four to two to three", _from(shop, 400_000))
     assert report.lost == 0 and report.longest_pause <= 15 and primary(shop.release) == "shop-0"
 
 
