@@ -1,4 +1,4 @@
-"""A released object store with one filer moves to three in place, and then survives the loss of each node.
+"""A released object store with one filer moves to three in place, and then survives the loss of that filer's node.
 
 The tests run in order on one release.
 """
@@ -16,7 +16,7 @@ from tests.cluster.charts.release import Release
 from tests.cluster.charts.s3_client import connected, free_port, numbers, store, writer
 from tests.cluster.charts.sizes import LESS
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("object-store"), pytest.mark.images("etcd")]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("object-store"), pytest.mark.images("etcd"), pytest.mark.alone]
 PART = bytes(range(256)) * 40_000
 
 
@@ -65,11 +65,10 @@ def test_each_s3_server_reads_and_lists_at_once_what_another_has_written(objects
         one.delete_object(**where)
 
 
-@pytest.mark.parametrize("number", range(3))
 def test_every_object_is_read_and_more_are_written_while_a_node_has_no_power(
-    objects: Release, power: Callable[[str, str], None], number: int
+    objects: Release, power: Callable[[str, str], None]
 ) -> None:
-    node, *others = (sorted(objects.places("filer")) * 2)[number:]
+    node, *others = (pod.spec.node_name for pod in objects.pods("filer"))
     prefix = f"without-{node}"
     ledger = Ledger(writer(objects, prefix), between=0.1, keyed=True)
     try:

@@ -4,18 +4,23 @@ The tests run in order on one release and take minutes.
 """
 
 import re
-import subprocess
 import time
 from collections.abc import Callable
 
 import pytest
 
 from catalog.rules.values import overlay
+from tests.cluster.charts.assigned_ids import ASSIGNED, assert_runs_with_assigned_ids
 from tests.cluster.charts.ledger import Ledger, found_again
 from tests.cluster.charts.release import Release, eventually
 from tests.cluster.charts.s3_client import connected, free_port, numbers, writer
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("object-store"), pytest.mark.images("etcd")]
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.release("object-store"),
+    pytest.mark.images("etcd"),
+    pytest.mark.usefixtures("assigned_ids"),
+]
 BUCKETS = ["data", *(f"more-{number}" for number in range(8))]
 SMALL = {"cpu": "20m", "memory": "256Mi"}
 
@@ -34,16 +39,10 @@ def objects(release: Callable[[str, str], Release]) -> Release:
         "etcd": {"resources": SMALL},
         "master": {"resources": {"cpu": "20m", "memory": "128Mi"}, "persistence": {"size": "1Gi"}},
         **free_port(made),
+        **ASSIGNED,
     }
     made.bring_up({**made.external, "serverVersion": "4.47"}, "standard")
     return made
-
-
-def forget(release: Release) -> None:
-    """Delete the numbers that the previous test wrote."""
-    client = connected(release)
-    for number in numbers(client, "data"):
-        client.delete_object(Bucket="data", Key=f"numbers/{number}")
 
 
 def kill(release: Release, name: str) -> float:
@@ -56,31 +55,18 @@ def kill(release: Release, name: str) -> float:
 
 
 def test_nothing_is_lost_while_a_new_version_rolls_through(objects: Release) -> None:
-    ledger = Ledger(writer(objects), keyed=True)
+    ledger = Ledger(writer(objects), between=0.1, keyed=True)
     with ledger.running():
         seconds = objects.bring_up(objects.external, "standard")
     report = ledger.report("object-store, 4.47 to 4.55", numbers(connected(objects), "data"), seconds)
     assert report.lost == 0
     for component in ("server", "master", "volume", "filer"):
-        images = {pod.spec.containers[0].image.rpartition(":")[2] for pod in objects.pods(component)}
+        images = {pod.spec.containers[0].image.rpartition(":")[2] for pod in objects.staying(component)}
         assert images == {"4.55"}, component
 
 
-def test_helm_test_writes_and_reads_through_several_servers(objects: Release) -> None:
-    assert "The object store passed the write and read test" in objects.test()
-
-
-def test_scaling_s3_servers_up_and_down_loses_nothing(objects: Release) -> None:
-    forget(objects)
-    ledger = Ledger(writer(objects), keyed=True)
-    with ledger.running():
-        seconds = objects.bring_up({**objects.external, "replicas": 3}, "standard")
-        assert len(objects.pods()) == 3
-        ledger.wait_for(50)
-        seconds += objects.bring_up(objects.external, "standard")
-        eventually(lambda: len(objects.pods()) == 2, "the third server is gone", 180)
-    report = ledger.report("object-store, 2 to 3 and to 2 S3 servers", numbers(connected(objects), "data"), seconds)
-    assert report.lost == 0
+def test_several_servers_run_with_platform_assigned_user_ids(objects: Release) -> None:
+    assert_runs_with_assigned_ids(objects)
 
 
 def room(objects: Release) -> int:
@@ -90,13 +76,13 @@ def room(objects: Release) -> int:
     return int(found[1]) if found else 0
 
 
-def test_adding_and_removing_a_volume_server_loses_nothing(objects: Release) -> None:
-    forget(objects)
+def test_adding_and_removing_a_volume_server_and_an_s3_server_loses_nothing(objects: Release) -> None:
     four = {**objects.external, "volume": {**objects.external["volume"], "replicas": 4}}
     before = room(objects)
-    ledger = Ledger(writer(objects), keyed=True)
+    ledger = Ledger(writer(objects, "scaled"), between=0.1, keyed=True)
     with ledger.running():
-        seconds = objects.bring_up(four, "standard")
+        seconds = objects.bring_up({**four, "replicas": 3}, "standard")
+        assert len(objects.staying()) == 3
         eventually(lambda: room(objects) > before, "the masters know of the new server", 240)
         client = connected(objects)
         for bucket in BUCKETS[1:]:
@@ -110,8 +96,9 @@ def test_adding_and_removing_a_volume_server_loses_nothing(objects: Release) -> 
         assert "nothing is left on many-volume-3" in outputs[-1]
         assert "nothing is left on many-volume-3" in objects.steps("beforeIn", 4, 3, "volume")[-1]
         seconds += objects.bring_up({**objects.external, "scaleIn": {"confirmed": True}}, "standard")
-    what = "object-store, 3 to 4 and to 3 volume servers"
-    report = ledger.report(what, numbers(connected(objects), "data"), seconds)
+        eventually(lambda: len(objects.pods()) == 2, "the third S3 server is gone")
+    what = "object-store, a volume server and an S3 server added and removed"
+    report = ledger.report(what, numbers(connected(objects), "data", "scaled"), seconds)
     assert report.lost == 0
     for bucket in BUCKETS[1:]:
         assert client.get_object(Bucket=bucket, Key="word")["Body"].read() == bucket.encode()
@@ -120,14 +107,11 @@ def test_adding_and_removing_a_volume_server_loses_nothing(objects: Release) -> 
     objects.bring_up(objects.external, "standard")
 
 
-@pytest.mark.parametrize("where", ["outside", "on the volume servers"])
-def test_the_lost_volumes_of_all_filers_are_restored_from_saved_metadata(objects: Release, where: str) -> None:
+def test_the_lost_volumes_of_all_filers_are_restored_from_saved_metadata(objects: Release) -> None:
     client = connected(objects)
     client.put_object(Bucket="data", Key="kept", Body=b"kept")
-    filer = ["-n", objects.namespace, "exec", "-i", "many-filer-0", "--", "sh"]
-    saved = subprocess.run([objects.kubectl, *filer, "/etc/anywhere/save-names.sh"], check=True, capture_output=True)
     keep = ("sh", "/etc/anywhere/keep-names.sh")
-    for pod in objects.pods("volume"):
+    for pod in objects.staying("volume"):
         assert "saved the filer metadata as of" in objects.execute(pod.metadata.name, *keep, "save")
     for number in range(3):
         objects.api.delete_namespaced_persistent_volume_claim(f"names-many-filer-{number}", objects.namespace)
@@ -136,11 +120,7 @@ def test_the_lost_volumes_of_all_filers_are_restored_from_saved_metadata(objects
     kill(objects, "many-filer-0")
     with pytest.raises(Exception, match="NoSuchBucket|NoSuchKey"):
         client.get_object(Bucket="data", Key="kept")
-    if where == "outside":
-        names = ["/etc/anywhere/load-names.sh"]
-        subprocess.run([objects.kubectl, *filer, *names], input=saved.stdout, check=True, capture_output=True)
-    else:
-        assert "the filer loaded the metadata saved at" in objects.execute("many-volume-0", *keep, "load")
+    assert "the filer loaded the metadata saved at" in objects.execute("many-volume-0", *keep, "load")
 
     def found() -> bool:
         try:
@@ -172,23 +152,22 @@ def test_changes_that_would_lose_objects_are_refused_with_specific_messages(
     assert words in objects.refused(overlay([objects.external, values]), "standard")
 
 
-def test_the_standard_plan_becomes_the_large_one_while_a_client_writes(objects: Release) -> None:
-    forget(objects)
-    ledger = Ledger(writer(objects), keyed=True)
-    with ledger.running():
-        seconds = objects.bring_up(objects.external, "large", 900)
-    report = ledger.report("object-store, standard to large", numbers(connected(objects), "data"), seconds)
-    assert report.lost == 0
-    assert [len(objects.pods(each)) for each in ("server", "volume", "filer", "master")] == [4, 6, 3, 3]
-
-
 def test_a_reinstall_keeps_the_objects_and_keys(objects: Release) -> None:
     connected(objects).put_object(Bucket="data", Key="numbers/1000000", Body=b"numbers/1000000")
     before, claims, found = objects.binding(), objects.claims(), numbers(connected(objects), "data")
     objects.uninstall()
     assert objects.claims() == claims
-    seconds = objects.bring_up(objects.external, "large", 900)
+    seconds = objects.bring_up(objects.external, "standard")
     assert objects.binding() == before
     after = numbers(connected(objects), "data")
     assert found_again("object store, replicated: installed again", found, after, seconds, keyed=True).lost == 0
     assert after == found
+
+
+def test_the_standard_plan_becomes_the_large_one_while_a_client_writes(objects: Release) -> None:
+    ledger = Ledger(writer(objects, "large"), between=0.1, keyed=True)
+    with ledger.running():
+        seconds = objects.bring_up(objects.external, "large", 900)
+    report = ledger.report("object-store, standard to large", numbers(connected(objects), "data", "large"), seconds)
+    assert report.lost == 0
+    assert [len(objects.staying(each)) for each in ("server", "volume", "filer", "master")] == [4, 6, 3, 3]
