@@ -4,11 +4,17 @@ from collections.abc import Callable
 
 import pytest
 
+from tests.cluster.charts.assigned_ids import ASSIGNED, assert_runs_with_assigned_ids
 from tests.cluster.charts.release import Release
 from tests.cluster.charts.sizes import LESS
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("engines"), pytest.mark.images("mariadb")]
-VALUES = {**LESS["mariadb"], "tls": {"enabled": True}, "users": [{"name": "reader", "access": "read"}]}
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.release("engines"),
+    pytest.mark.images("mariadb"),
+    pytest.mark.usefixtures("assigned_ids"),
+]
+VALUES = {**LESS["mariadb"], **ASSIGNED, "tls": {"enabled": True}, "users": [{"name": "reader", "access": "read"}]}
 VERBS = "bash /settings/verbs.sh"
 
 
@@ -54,3 +60,4 @@ def test_one_server_grows_to_three_of_which_an_emptied_first_one_only_joins(shop
     shop.kill_all()
     assert "Decision: start" not in shop.log(0, "mariadb")
     assert shell(shop, "mariadb -S /tmp/mariadb.sock -u root -Ne 'SELECT * FROM app.total'") == "2\n"
+    assert_runs_with_assigned_ids(shop)

@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 import pytest
 
+from tests.cluster.charts.assigned_ids import ASSIGNED, assert_runs_with_assigned_ids
 from tests.cluster.charts.release import Release
 from tests.cluster.charts.sizes import LESS
 
@@ -11,9 +12,11 @@ pytestmark = [
     pytest.mark.cluster,
     pytest.mark.release("engines"),
     pytest.mark.images("golang", "nats", "nats-box", "nats-exporter"),
+    pytest.mark.usefixtures("assigned_ids"),
 ]
 VALUES = {
     **LESS["nats"],
+    **ASSIGNED,
     "tls": {"enabled": True},
     "metrics": {"enabled": True},
     "users": [{"name": "reader", "access": "read"}, {"name": "writer"}],
@@ -57,7 +60,7 @@ def test_a_client_verifies_the_server_and_the_chart_passes_its_test(events: Rele
     secure = f"--server tls://{events.binding()['host']} stream info orders"
     assert may(events, events.binding(), f"--tlsca /binding/ca.crt {secure}")
     assert not may(events, events.binding(), secure)
-    events.test()
+    assert_runs_with_assigned_ids(events)
 
 
 def test_alerts_and_panels_have_their_metrics(events: Release) -> None:

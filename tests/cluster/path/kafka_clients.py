@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import Any
 
 from confluent_kafka import Consumer, KafkaError, Producer, TopicPartition
@@ -41,8 +40,8 @@ class Client:
         partitions = topics[TOPIC].partitions if TOPIC in topics else {}
         return min((len(partition.isrs) for partition in partitions.values()), default=0)
 
-    def write(self, records: list[str], meanwhile: dict[int, Callable[[], Any]]) -> set[str]:
-        """Return the acknowledged records; `meanwhile` gives the actions to run after given numbers of records."""
+    def write(self, records: list[str]) -> set[str]:
+        """Return the acknowledged records."""
         acknowledged: set[str] = set()
         more: dict[str, Any] = {"acks": "all", "enable.idempotence": True, "delivery.timeout.ms": 120000}
         producer = Producer({**self.login, **more})
@@ -51,11 +50,9 @@ class Client:
             if error is None:
                 acknowledged.add(message.value().decode())
 
-        for number, record in enumerate(records, 1):
+        for record in records:
             producer.produce(TOPIC, record.encode(), on_delivery=delivered)
             producer.poll(0.005)
-            if number in meanwhile:
-                meanwhile[number]()
         assert producer.flush(150) == 0
         return acknowledged
 

@@ -109,4 +109,4 @@ def test_a_valkey_cluster_passes_with_a_password_that_its_pods_get_without_a_res
     values = {"replicas": 3, "cluster": {"enabled": True, "copies": 0}, **SMALL}
     assert install("valkey", values)["state"] == "done"
     changed = aw.json("services", "change", name, "--set", "auth.password=another-password-1", "--wait")
-    assert {"name": "probe", "state": "done"}.items() <= changed["steps"][-2].items()
+    assert [step["state"] for step in changed["steps"] if step["name"] == "probe"] == ["done"]
