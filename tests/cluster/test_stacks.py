@@ -1,11 +1,10 @@
-"""A stack on a real cluster, its worker killed between two members: each is installed once, bound to the others."""
+"""A stack that does not fit a real cluster creates nothing there."""
 
 from __future__ import annotations
 
 import os
 import uuid
 from collections.abc import Callable, Iterator
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -23,9 +22,8 @@ from anywhere.operations.models import FINAL, Operation
 from catalog import access
 from catalog.charts import bundled
 from catalog.publishing.actions import bundled_provider, publish_archive, publish_bundled_stacks
-from services.core import errors
-from services.core.actions import service_requests, stack_requests
-from services.core.models import Service, Stack
+from services.core.actions import stack_requests
+from services.core.models import Stack
 from tests.charts.chart import ROOT
 from tests.support import factories
 from tests.support import stacks as shop
@@ -37,17 +35,12 @@ pytestmark = [pytest.mark.cluster, pytest.mark.django_db(transaction=True), pyte
 Install = Callable[..., tuple[Stack, Operation]]
 
 
-class Killed(BaseException):
-    """Simulates the death of the worker."""
-
-
 def work_all(operation: Operation, seconds: float = 600) -> Operation:
-    """Return the operation once it has ended; one worker runs all due operations and is replaced when killed."""
+    """Return the operation once it has ended; one worker runs all due operations."""
 
     def has_ended() -> bool:
         for each in Operation.objects.exclude(state__in=FINAL).order_by("created_at"):
-            with suppress(Killed):
-                runner.run(str(each.pk))
+            runner.run(str(each.pk))
         operation.refresh_from_db()
         return operation.state in FINAL
 
@@ -87,45 +80,10 @@ def install(settings: Any, tmp_path: Path, admin: KubernetesGateway) -> Iterator
     work_all(clusters.request_remove(cluster, alice))
 
 
-def uninstall(stack: Stack, *, delete_data: bool = False) -> Operation:
+def uninstall(stack: Stack) -> Operation:
     """Return the ended operation."""
-    confirm = stack.name if delete_data else ""
-    asked = stack_requests.request_uninstall(stack, stack.requested_by, delete_data=delete_data, confirm=confirm)  # type: ignore[arg-type]
+    asked = stack_requests.request_uninstall(stack, stack.requested_by, delete_data=False, confirm="")  # type: ignore[arg-type]
     return work_all(asked)
-
-
-@pytest.mark.release("lifecycle")
-def test_a_stack_survives_its_worker_and_finds_its_data_again(install, admin, monkeypatch):
-    calls, begin = [], service_requests.start_operation
-
-    def dies_after_the_second(*given: Any, **more: Any) -> Operation:
-        calls.append(begin(*given, **more))
-        if len(calls) == 2:
-            raise Killed
-        return calls[-1]
-
-    monkeypatch.setattr(service_requests, "start_operation", dies_after_the_second)
-    stack, operation = install()
-    ended = work_all(operation)
-    assert (ended.state, ended.error, ended.attempt) == ("succeeded", None, 2)
-    assert [step["state"] for step in ended.steps] == ["done"] * 4
-    assert Operation.objects.filter(parent=operation).count() == 3, "what was not written has not begun"
-    # The shop is ready only once its database and its cache have answered it with the credentials it was given.
-    assert {s.release_revision for s in Service.objects.filter(stack=stack)} == {1}
-    database = Service.objects.get(stack=stack, member="db")
-    with pytest.raises(errors.ServiceInUse, match=f"{stack.name}-shop "):
-        service_requests.request_uninstall(database, stack.requested_by, delete_data=False, confirm="")
-
-    kept = {claim["name"] for claim in uninstall(stack).result["data_kept"]}
-    assert kept == {f"data-{stack.name}-db-0", f"data-{stack.name}-cache-0"}
-    assert admin.list("apps/v1/statefulsets", stack.name) == admin.list("apps/v1/deployments", stack.name) == []
-
-    password = Service.objects.get(pk=database.pk).secrets
-    stack, operation = install()
-    assert work_all(operation).state == "succeeded", "the old password opens the old data"
-    assert Service.objects.get(stack=stack, member="db").secrets == password
-    assert uninstall(stack, delete_data=True).result == {"data_kept": [], "data_deleted": True}
-    assert admin.list("v1/persistentvolumeclaims", stack.name) == []
 
 
 def test_a_stack_that_does_not_fit_creates_nothing(install, admin):

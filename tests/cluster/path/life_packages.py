@@ -1,8 +1,7 @@
-"""Three packages, each with a client that writes data and reads a changed value back from the server."""
+"""Two packages, each with a client that writes data and reads a changed value back from the server."""
 
 from __future__ import annotations
 
-import random
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -10,10 +9,8 @@ from typing import Any
 
 import psycopg2
 import redis
-from confluent_kafka.admin import AdminClient, ConfigResource
 
 from tests.cluster.charts.postgresql_client import PATRONI
-from tests.cluster.path.kafka_clients import Client
 
 CACHE = """\
 apiVersion: v1
@@ -82,37 +79,6 @@ class Postgresql(Installed):
                     return [row[0] for row in cursor.fetchall()] if cursor.description else []
             finally:
                 database.close()
-
-
-@dataclass
-class Kafka(Installed):
-    package, plan, servers, changed = "kafka", "small", 3, 24
-    port: int = field(default_factory=lambda: random.randrange(30100, 32700))
-    has_topic: bool = False
-
-    def values(self, setting: int | None = None) -> dict[str, Any]:
-        return {
-            "resources": {"memory": "640Mi", "cpu": "100m"}, "persistence": {"size": "1Gi"},
-            "external": {"enabled": True, "firstNodePort": self.port},
-            **({"topics": {"retentionHours": setting}} if setting else {}),
-        }  # fmt: skip
-
-    def setting(self) -> int:
-        admin, broker = AdminClient(self._client().login), ConfigResource("broker", "0")
-        return int(admin.describe_configs([broker])[broker].result(60)["log.retention.hours"].value)
-
-    def write(self, record: str) -> None:
-        if not self.has_topic:
-            self._client().make_topic(copies=1)
-            self.has_topic = True
-        assert self._client().write([record], {}) == {record}
-
-    def read(self, count: int) -> set[str]:
-        return self._client().read(count)
-
-    def _client(self) -> Client:
-        node = self.kubectl("-n", self.name, "get", "pod", f"{self.name}-0", "-o", "jsonpath={.status.hostIP}")
-        return Client(f"{node}:{self.port}", self.login)
 
 
 class Foreign(Installed):

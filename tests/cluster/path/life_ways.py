@@ -1,4 +1,4 @@
-"""The three interfaces, each with the same actions on a service; an action returns once its operation succeeds."""
+"""The three interfaces, each with its actions on a service; an action returns once its operation succeeds."""
 
 from __future__ import annotations
 
@@ -113,9 +113,6 @@ class Rest:
         chosen = {"values": values, **({"plan": plan} if plan else {})}
         ended = self.run("POST", f"organizations/{self.organization}/services/", body | chosen)
         self.service = f"services/{ended['subject']['id']}/"
-
-    def login(self) -> dict[str, str]:
-        return dict(self.api.call("POST", f"{self.service}connect/reveal/", {})["credentials"])
 
     def change(self, values: Values) -> None:
         self.run("PATCH", self.service, {"values": values})

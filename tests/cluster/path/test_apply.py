@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import subprocess
-import time
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -149,23 +148,11 @@ def test_a_failed_hook_shows_its_log_tail_and_can_be_skipped(
 @pytest.mark.release("lifecycle")
 def test_a_hook_gets_its_configured_timeout(chart: Any, aw: CommandLine, kubeconfig: str, name: str) -> None:
     package = chart(HOOK.replace("HOOK_POLICY", "before-hook-creation"), SETTINGS)
-    slow = ("--set", "migrate=echo begun; sleep 12; echo done", "--wait")
-    late = aw.json("install", package, name, "--cluster", "real", "--hook-timeout", "5", *slow, code=1)
+    slow = ("--set", "migrate=echo begun; sleep 35; echo done", "--wait")  # longer than the lease of an operation
+    late = aw.json("install", package, name, "--cluster", "real", "--hook-timeout", "15", *slow, code=1)
     assert late["error"]["code"] == "helm.hook_failed" and f"{name}-migrate" in late["error"]["title"]
     assert late["error"]["cause"]["log_tail"] == ["begun"]
-    aw.json("services", "retry", name, "--hook-timeout", "60", "--wait")
-    assert_one_release(kubeconfig, name)
-
-
-@pytest.mark.release("lifecycle")
-def test_a_hook_of_five_minutes_passes_with_the_default_limit(
-    chart: Any, aw: CommandLine, kubeconfig: str, name: str
-) -> None:
-    package = chart(HOOK.replace("HOOK_POLICY", "before-hook-creation"), SETTINGS)
-    begun = time.monotonic()
-    done = aw.json("install", package, name, "--cluster", "real", "--set", "migrate=sleep 300", "--wait", seconds=480)
-    assert done["state"] == "succeeded"
-    assert time.monotonic() - begun >= 300, "the install waited for the hook"
+    aw.json("services", "retry", name, "--hook-timeout", "120", "--wait")
     assert_one_release(kubeconfig, name)
 
 

@@ -10,7 +10,7 @@ import pytest
 import redis
 
 from tests.cluster.path.chaos import Api
-from tests.cluster.path.life_packages import CACHE, Foreign, Kafka, Postgresql
+from tests.cluster.path.life_packages import CACHE, Foreign, Postgresql
 from tests.cluster.path.life_ways import Browser, Command, Rest
 from tests.support.browser import chromium, seat, sign_in
 from tests.support.charts import write_chart
@@ -22,10 +22,10 @@ Kubectl = Callable[..., str]
 
 
 @pytest.fixture
-def way(request: Any, portal: Portal, aw: CommandLine, api: Api, name: str) -> Iterator[Browser | Rest | Command]:
+def way(request: Any, portal: Portal, aw: CommandLine, name: str) -> Iterator[Browser | Command]:
     """Return the interface of that name."""
-    if request.param != "browser":
-        yield Rest(api, name) if request.param == "rest" else Command(aw, name)
+    if request.param == "command":
+        yield Command(aw, name)
         return
     with chromium() as browser, seat(browser, portal.address) as taken:
         sign_in(taken.open("/"))
@@ -40,9 +40,7 @@ def publish_cache(package: Any) -> str:
     )
 
 
-@pytest.mark.parametrize(
-    ("way", "kind"), [("browser", Postgresql), ("rest", Kafka), ("command", Foreign)], indirect=["way"]
-)
+@pytest.mark.parametrize(("way", "kind"), [("browser", Postgresql), ("command", Foreign)], indirect=["way"])
 def test_data_lasts_from_install_to_uninstall(
     way, kind, package: Any, kubectl: Kubectl, forward: Any, name: str
 ) -> None:

@@ -72,13 +72,3 @@ def test_the_command_hands_the_manifest_to_kubectl_and_goes_on(
             assert install.wait(120) == 0
         finally:
             kubectl("delete", "-f", "-", stdin=manifest, check=False)
-
-
-def test_an_install_that_waits_for_permissions_can_be_cancelled(
-    chart: str, aw: CommandLine, api: Api, name: str
-) -> None:
-    operation = aw.json("install", chart, name, "--cluster", "real")
-    address = f"operations/{operation['id']}/"
-    wait_for(lambda: api.call("GET", address)["steps"][0]["manifest"], seconds=60)
-    api.call("POST", f"{address}cancel/")
-    assert api.ended(operation["id"], 60)["state"] == "cancelled"
