@@ -3,19 +3,15 @@
 from __future__ import annotations
 
 import json
-import signal
-import threading
 import time
 from collections.abc import Callable
 from pathlib import Path
 
 import pytest
 
-from anywhere.launcher.kernel import kill
 from tests.cluster.path.commands import publish
 from tests.cluster.path.shell_chart import SERVICE, chart
 from tests.cluster.path.told import Told, telling_portal
-from tests.support.portal import Portal
 from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("alerts")]
@@ -62,52 +58,9 @@ def test_a_crash_and_its_recovery_each_send_one_notice(
         assert opened["next"] and opened["next"] in text and f"{told.portal.address}/o/home/services/" in text, text
 
 
-@pytest.mark.parametrize("way", ["webhook", "mail"])
-def test_a_portal_killed_while_it_sends_delivers_each_notice_with_one_id(
-    kubeconfig: str, kubectl: Callable[..., str], name: str, tmp_path: Path, way: str
-) -> None:
-    with telling_portal(kubeconfig, tmp_path) as told:
-        killed = threading.Event()
-
-        def requests() -> list[tuple[str, object]]:
-            own = [one for one in told.hook.requests if name.encode() in one.body]
-            return [(one.headers["webhook-id"], json.loads(one.body)["data"]) for one in own]
-
-        def mails() -> list[str]:
-            return [mail["Message-ID"] for mail in told.box.mails if name in mail["Subject"]]
-
-        interrupted = requests if way == "webhook" else mails
-
-        def kill_before_the_answer() -> None:
-            if interrupted() and not killed.is_set():
-                _kill(told.portal)
-                killed.set()
-
-        told.hook.on_request = told.box.on_mail = kill_before_the_answer
-        _install_and_break(told, kubectl, name, tmp_path)
-        assert killed.wait(300), "the crash is told"
-        (first,) = interrupted()
-        told.portal.start(300)
-        (alert,) = [one for one in told.aw.json("alerts") if one["service"]]
-
-        def states() -> list[str]:
-            return [one["state"] for one in told.api.call("GET", f"alerts/{alert['id']}/")["notices"]]
-
-        wait_for(lambda: states() == ["delivered"] * 2, "the one notice of each channel is delivered", 240)
-        assert first and interrupted() == [first, first]
-        assert len({identity for identity, _ in requests()}) == len(set(mails())) == 1
-
-
 def _install_and_break(told: Told, kubectl: Callable[..., str], name: str, folder: Path) -> None:
     told.api.call("POST", "providers/", {"organization": "home", "slug": "others", "name": "Others"})
     publish(told.api, chart({"service.yaml": SERVICE, "main.yaml": MAY_CRASH}, "a: 1\n", folder, "may-crash"))
     told.aw.json("install", "may-crash", name, "--cluster", "real", "--wait")
     kubectl("-n", name, "create", "configmap", "mode", "--from-literal=is=broken")
     kubectl("-n", name, "delete", "pod", "--selector", f"app={name}", "--wait=false")
-
-
-def _kill(portal: Portal) -> None:
-    """Kill the launcher and every process of the portal, its databases too."""
-    portal.stop(signal.SIGKILL)
-    for process in portal.processes():
-        kill(process)

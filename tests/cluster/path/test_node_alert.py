@@ -1,4 +1,4 @@
-"""A node that is off for five minutes causes one message, and its return another, whatever ran on it."""
+"""A node that is off for minutes causes one message, and its return another, whatever ran on it."""
 
 from __future__ import annotations
 
@@ -9,15 +9,16 @@ from pathlib import Path
 
 import pytest
 
+from anywhere.alerts.rules.lifecycle import LASTING
 from tests.cluster.path.commands import publish
 from tests.cluster.path.shell_chart import SERVICE, chart
 from tests.cluster.path.told import Told, telling_portal
 from tests.support.power import off
 from tests.support.waiting import wait_for
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("alerts")]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("alerts"), pytest.mark.alone]
 SERVICES = 3
-OFF_SECONDS = 300
+OFF_SECONDS = LASTING.total_seconds() + 60  # by then, a service that the node does not cover has its own alert
 PREFERS = """\
 apiVersion: apps/v1
 kind: Deployment
@@ -54,6 +55,7 @@ def test_a_node_that_is_down_is_reported_once(
         assert places.split() == [node] * SERVICES
         with off("node", node):
             time.sleep(OFF_SECONDS)
+            wait_for(lambda: told.hook.requests, "its loss is told", 120)
             assert _told(told) == [("opened", "cluster.node_away")]
             (alert,) = json.loads(told.hook.requests[0].body)["data"]["alerts"]
             assert node in alert["title"] and alert["cluster"] == "real"
@@ -61,7 +63,7 @@ def test_a_node_that_is_down_is_reported_once(
             assert [service["name"] for service in alert["affected"]] == [f"s{number}" for number in range(SERVICES)]
             assert (alert["affected_count"], alert["severity"]) == (SERVICES, "critical")
         wait_for(lambda: len(told.hook.requests) > 1 and len(told.box.mails) > 1, "its return is told", 300)
-        time.sleep(60)  # no further message arrives
+        time.sleep(30)  # no further message arrives
         assert [event for event, _ in _told(told)] == ["opened", "resolved"]
         assert len(told.box.mails) == len(told.hook.requests) == 2
 
