@@ -39,6 +39,10 @@ def test_a_service_is_backed_up_verified_deleted_and_restored(sit: Callable[...,
     assert api.finished(api.install(org, "object-store", "files", cluster))["state"] == "succeeded"
     seat = sit()
     page = seat.open(f"/o/{org}/catalogue/valkey/install?name=cache&plan=small")
+    # The check of the cluster adds this button where the next one was.
+    expect(page.get_by_role("button", name="Use a simulated store")).to_be_visible()
+    seat.settle()
+    assert seat.faults() == []  # a chunk that fails to load reloads the page, which would close the dialog
     page.get_by_role("button", name="Set backup storage").click()
     page.get_by_role("dialog").get_by_label("Store").select_option(label="files, on stage")
     page.get_by_role("button", name="Save").click()

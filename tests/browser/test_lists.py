@@ -59,9 +59,7 @@ IDLE = {
     "organization": ["", "/services", "/activity", "/activity/operations", "/clusters", "/inbox"],
     "settings": ["/settings", "/settings/repositories", "/settings/members", "/stacks", "/p/anywhere"],
     "others": ["/catalogue", "/catalogue/valkey/install", "/clusters/{cluster}", "/operations/{operation}", "/volumes"],
-    "service": [
-        f"/services/{{service}}/{tab}" for tab in "metrics timeline console logs connect history events".split()
-    ],
+    "service": [f"/services/{{service}}/{tab}" for tab in "metrics activity console logs connect".split()],
     "portal": ["/usage", "/services/{service}", "/p/anywhere/packages", "/p/anywhere/rollouts", "/admin/status"],
 }
 

@@ -1,4 +1,4 @@
-"""Every page is free of browser errors and layout shifts, and accessible, in both colour schemes and widths."""
+"""Every page is free of browser errors and layout shifts, is accessible, and fits a phone."""
 
 from __future__ import annotations
 
@@ -106,6 +106,28 @@ PAGES = {
     "usage and prices": "/p/anywhere/usage",
     "page that is not there": "/o/{org}/nowhere",
 }
+# One page of each layout is also checked in the dark scheme, and loaded again on a phone.
+LAYOUTS = (
+    "sign in",
+    "home",
+    "services",
+    "service that failed",
+    "connect",
+    "logs of several pods",
+    "change",
+    "metrics",
+    "operation that failed",
+    "catalogue",
+    "package",
+    "install",
+    "stack",
+    "cluster",
+    "alerts",
+    "members",
+    "portal status",
+    "overview of a provider",
+)
+assert set(LAYOUTS) <= PAGES.keys()
 # A select does not scroll, so the width that an option needs is measured on a copy with only that option.
 CUT_OFF_OPTIONS = """(selects) => selects.flatMap((select) => [...select.options].filter((option) => {
     const copy = select.cloneNode()
@@ -143,21 +165,18 @@ def places(api: Any, portal: Portal, tmp_path_factory: pytest.TempPathFactory) -
     }  # fmt: skip
 
 
-@pytest.mark.parametrize("name", PAGES)
-def test_a_page_is_accessible_without_overflow_or_layout_shift(
-    name: str, sit: Callable[..., Seat], state: Any, places: dict[str, str]
-) -> None:
+def check_page(seat: Seat, path: str, *schemes: str) -> None:
+    """Open a page on a desktop, check it in these colour schemes, and narrow it to a phone."""
     assert AXE.exists(), "axe-core is not there: run `make test`, which installs the packages of frontend/"
-    seat = sit(state=None if name == "sign in" else state)
-    page = seat.open(PAGES[name].format(**places))
+    page = seat.open(path)
     seat.settle()
 
     assert page.locator("h1").count() == 1
     assert page.title().endswith(" · Anywhere")
     moved, what = seat.shift()
     assert moved < 0.1, what
-    assert seat.violations("light") == []
-    assert seat.violations("dark") == []
+    for scheme in schemes:
+        assert seat.violations(scheme) == [], scheme
 
     page.set_viewport_size({"width": 360, "height": 740})
     seat.settle()
@@ -165,9 +184,24 @@ def test_a_page_is_accessible_without_overflow_or_layout_shift(
     page.set_viewport_size({"width": 320, "height": 640})
     assert seat.overflow() <= 0
 
-    seat.page.evaluate("window.shifts = []")
-    page.set_viewport_size({"width": 360, "height": 740})
-    page.reload()
+
+@pytest.mark.parametrize("name", [name for name in PAGES if name not in LAYOUTS])
+def test_a_page_is_accessible_without_overflow_or_layout_shift(
+    name: str, sit: Callable[..., Seat], places: dict[str, str]
+) -> None:
+    seat = sit()
+    check_page(seat, PAGES[name].format(**places), "light")
+    assert seat.troubles == []
+
+
+@pytest.mark.parametrize("name", LAYOUTS)
+def test_a_layout_is_accessible_in_both_schemes_and_loads_on_a_phone_without_a_shift(
+    name: str, sit: Callable[..., Seat], state: Any, places: dict[str, str]
+) -> None:
+    seat = sit(state=None if name == "sign in" else state)
+    check_page(seat, PAGES[name].format(**places), "light", "dark")
+    seat.page.set_viewport_size({"width": 360, "height": 740})
+    seat.page.reload()
     seat.settle()
     moved, what = seat.shift()
     assert moved < 0.1, what
