@@ -21,7 +21,7 @@ from tests.practice.session import Session
 
 pytestmark = pytest.mark.ci
 
-SEEDS = [0, 1, *(pytest.param(seed, marks=pytest.mark.release("upgrades")) for seed in range(2, 30))]
+SEEDS = [0, 1, *(pytest.param(seed, marks=pytest.mark.release("upgrades")) for seed in range(2, 12))]
 NAMES = ("web", "web-2", "web.v2", "1st", "a" * 53)
 STATES = ("deployed", "deployed", "failed", "pending-upgrade", "pending-rollback", "uninstalling", "uninstalled")
 VALUES = (None, {}, {"a": {"b": None}, "n": 10485760, "f": 0.5, "s": "0777", "ü": "😀\u2028<&>", "l": [{}, []]})

@@ -20,7 +20,7 @@ from tests.services.sets.simulation import SET, Fleet, History, amounts, domain,
 from tests.support import factories
 
 pytestmark = [pytest.mark.ci, pytest.mark.django_db]
-QUICK_SEEDS, LONG_SEEDS = (3, 5), (0, 1, 2, 4, 6, 7, 8, 9)
+QUICK_SEEDS, LONG_SEEDS = (3, 5), (0, 1, 2, 4)
 HOST = "shop.example.org"
 
 

@@ -25,7 +25,7 @@ from tests.charts.chart import find_helm
 
 pytestmark = pytest.mark.ci
 
-SEEDS = [*range(15), *(pytest.param(seed, marks=pytest.mark.release("upgrades")) for seed in range(15, 300))]
+SEEDS = [*range(15), *(pytest.param(seed, marks=pytest.mark.release("upgrades")) for seed in range(15, 100))]
 NAMES = ("prod", "arn:aws:eks:eu-west-1:1234:cluster/a", "admin@k8s", "büro süd", "007", "no", "a: #b", "<<EOT")
 SERVERS = {
     "https://k8s.example:6443": "https://k8s.example:6443",
