@@ -17,7 +17,7 @@ from tests.cluster.charts.kafka_ledger import PARTITIONS, check, numbering, read
 from tests.cluster.charts.ledger import Ledger, found_again
 from tests.cluster.charts.release import Release, eventually
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("kafka")]
+pytestmark = [pytest.mark.cluster, pytest.mark.alone, pytest.mark.release("kafka")]
 TOPIC = "orders"
 RUNNING = "/tmp/run/server.properties"
 SMALL = {
@@ -111,15 +111,6 @@ def test_a_new_version_rolls_through_while_a_client_writes(apart: Release, ledge
         seconds = apart.bring_up(apart.external, seconds=900)
     check(apart, ledger, "kafka, 3 + 3: rolling upgrade 4.2.1 to 4.3.2", seconds)
     assert all(pod.spec.containers[0].image.endswith("kafka:4.3.2") for pod in apart.pods())
-
-
-def test_a_node_is_killed_while_a_client_writes(apart: Release, ledger: Ledger) -> None:
-    with ledger.running():
-        started = time.monotonic()
-        apart.delete_pod(1, grace=0)
-        wait_until_whole(apart, TOPIC)
-        seconds = time.monotonic() - started
-    check(apart, ledger, "kafka, 3 + 3: a node killed", seconds)
 
 
 def active_controller(release: Release) -> int:
@@ -233,4 +224,3 @@ def test_a_reinstall_keeps_the_records(apart: Release) -> None:
     after = read_all(apart, TOPIC)
     found_again("kafka, 3 + 5: installed again", chain(*before.values()), chain(*after.values()), seconds)
     assert after == before
-    apart.uninstall()

@@ -9,10 +9,9 @@ from confluent_kafka import Consumer, KafkaError, KafkaException, Producer
 from confluent_kafka.admin import AdminClient
 from kubernetes import client
 
-from tests.cluster.charts import maven
+from tests.cluster.charts import kafka_client, maven
 from tests.cluster.charts.certificates import Authority
-from tests.cluster.charts.kafka_client import free_ports, login, make_topic
-from tests.cluster.charts.kafka_ledger import PARTITIONS, check, numbering, wait_until_whole
+from tests.cluster.charts.kafka_client import free_ports, login, make_topic, voters
 from tests.cluster.charts.release import Release, eventually, internal
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("kafka"), pytest.mark.images("maven")]
@@ -157,13 +156,10 @@ def test_the_log_of_the_job_holds_no_password(secure: Release) -> None:
     assert secure.binding()["password"] not in log and secure.secret("binding-shop")["password"] not in log
 
 
-def test_three_nodes_restart_one_after_another_while_a_client_writes(secure: Release) -> None:
-    secure.external = {**secure.external, "replicas": 3}
-    secure.bring_up(secure.external, seconds=900)
-    assert make_topic(secure, "numbers", PARTITIONS) == 3
-    with numbering(secure, "numbers") as ledger:
-        with ledger.running(at_least=200):
-            restarted = {**secure.external, "settings": {"extra": {"num.network.threads": 2}}}
-            seconds = secure.bring_up(restarted, seconds=900)
-            wait_until_whole(secure, "numbers")
-        check(secure, ledger, "kafka, 3 nodes with TLS and SCRAM: restarted in turn", seconds)
+def test_one_node_grows_to_three_voters_and_keeps_its_records(secure: Release) -> None:
+    secure.bring_up({**secure.external, "replicas": 3}, seconds=900)
+    eventually(lambda: voters(secure, 0).keys() == {0, 1, 2}, "three voters", 240)
+    assert kafka_client.read(secure, "secrets", 1) == ["kept"]
+    assert make_topic(secure, "replicated") == 3
+    assert write(login(secure), "replicated", "new") is None
+    assert kafka_client.read(secure, "replicated", 1) == ["new"]

@@ -1,21 +1,24 @@
-"""Three Kafka nodes survive a lost disk, growing from one node and an upgrade. Takes minutes."""
+"""Three Kafka nodes survive an upgrade, a lost disk, a kill and a reinstall. The tests run in order."""
 
+import time
 from collections.abc import Callable, Iterator
+from itertools import chain
 
 import pytest
+from kubernetes import client
 
-from tests.cluster.charts.kafka_client import free_ports, make_topic, read, replicas_in_sync, voters, write
-from tests.cluster.charts.kafka_ledger import check, numbering, read_all
-from tests.cluster.charts.ledger import Ledger
+from tests.cluster.charts.kafka_client import free_ports, make_topic, voters
+from tests.cluster.charts.kafka_ledger import check, numbering, read_all, wait_until_whole
+from tests.cluster.charts.ledger import Ledger, found_again
 from tests.cluster.charts.release import Release, eventually
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("kafka")]
+pytestmark = [pytest.mark.cluster, pytest.mark.alone, pytest.mark.release("kafka")]
 
 
 @pytest.fixture(scope="module")
 def three(release: Callable[[str, str], Release]) -> Release:
     """Return three nodes of the earlier series in the size of the small plan, with a topic of three replicas."""
-    made = release("survivor", "kafka")
+    made = release("three", "kafka")
     made.external = {"replicas": 3, **free_ports(made)}
     made.install({**made.external, "serverVersion": "4.2.1"}, pods=3)
     assert make_topic(made, "events") == 3
@@ -29,13 +32,6 @@ def ledger(three: Release) -> Iterator[Ledger]:
         yield begun
 
 
-def lose_disk(release: Release, number: int) -> None:
-    """Delete a node's claim and pod, and wait until the node is back with a new disk."""
-    release.api.delete_namespaced_persistent_volume_claim(f"data-{release.name}-{number}", release.namespace)
-    release.delete_pod(number, grace=0)
-    release.wait(3)
-
-
 def test_a_new_version_rolls_through_while_clients_write(three: Release, ledger: Ledger) -> None:
     with ledger.running():
         seconds = three.bring_up(three.external, seconds=900)
@@ -43,26 +39,63 @@ def test_a_new_version_rolls_through_while_clients_write(three: Release, ledger:
     assert all(pod.spec.containers[0].image.endswith("kafka:4.3.2") for pod in three.pods())
 
 
-@pytest.mark.parametrize("number", [1, 0])
-def test_a_node_that_lost_its_disk_joins_again_and_copies_its_replicas(three: Release, number: int) -> None:
+def test_a_node_that_lost_its_disk_joins_again_and_copies_its_replicas(three: Release) -> None:
+    """Node 0 is the hardest case: with an empty disk it could start a second cluster."""
     before = voters(three, 2)
     records = read_all(three, "events")
-    lose_disk(three, number)
-    eventually(lambda: replicas_in_sync(three, "events") == 3, "three replicas in sync", 240)
-    eventually(lambda: voters(three, 2).get(number) not in {None, before[number]}, "the node votes again", 240)
+    three.api.delete_namespaced_persistent_volume_claim("data-three-0", three.namespace)
+    three.delete_pod(0, grace=0)
+    wait_until_whole(three, "events")
+    eventually(lambda: voters(three, 2).get(0) not in {None, before[0]}, "the node votes again", 240)
     assert voters(three, 2).keys() == {0, 1, 2}
     assert read_all(three, "events") == records
 
 
-def test_one_node_grows_to_three_voters(release: Callable[[str, str], Release]) -> None:
-    grown = release("grown", "kafka")
-    grown.external = {"replicas": 1, **free_ports(grown)}
-    grown.install(grown.external)
-    assert make_topic(grown, "old") == 1
-    write(grown, "old", (f"{number}" for number in range(50)))
-    grown.external["replicas"] = 3
-    grown.install(grown.external, pods=3)
-    eventually(lambda: voters(grown, 0).keys() == {0, 1, 2}, "three voters", 240)
-    assert len(read(grown, "old", 50)) == 50
-    assert make_topic(grown, "new") == 3
-    assert len(write(grown, "new", (f"{number}" for number in range(50)))) == 50
+def test_no_acknowledged_record_is_lost_when_a_broker_is_killed(three: Release) -> None:
+    with numbering(three, "events") as ledger:
+        with ledger.running(at_least=200):
+            started = time.monotonic()
+            three.delete_pod(1, grace=0)
+            wait_until_whole(three, "events")
+            seconds = time.monotonic() - started
+        check(three, ledger, "kafka, 3 nodes: a node killed", seconds)
+
+
+def test_scaling_from_three_nodes_to_one_is_refused(three: Release) -> None:
+    message = three.refused({**three.external, "replicas": 1})
+    assert "Kafka keeps replicas of its data on 3 brokers and cannot scale down to 1" in message
+
+
+def test_adding_dedicated_controllers_later_is_refused(three: Release) -> None:
+    answer = three.apply({**three.external, "controllers": 3})
+    assert answer.returncode != 0
+    assert "controllers was 0 when the data was created and cannot be changed to 3" in answer.stderr
+
+
+def test_scaling_from_three_stopped_nodes_to_one_is_refused(three: Release) -> None:
+    def scale(number: int) -> None:
+        sets = client.AppsV1Api(three.api.api_client)
+        sets.patch_namespaced_stateful_set_scale("three", three.namespace, {"spec": {"replicas": number}})
+
+    scale(0)
+    answer = three.apply({**three.external, "replicas": 1})
+    scale(3)
+    assert answer.returncode != 0
+    assert "Kafka keeps replicas of its data on 3 brokers and cannot scale down to 1" in answer.stderr
+    three.wait(3)
+
+
+def test_three_nodes_find_their_records_after_a_new_install(three: Release) -> None:
+    before = read_all(three, "events")
+    three.uninstall()
+    assert three.claims() == {"data-three-0", "data-three-1", "data-three-2"}
+    answer = three.apply({**three.external, "replicas": 1})
+    assert answer.returncode != 0 and "cannot scale down to 1" in answer.stderr
+    seconds = three.bring_up(three.external)
+    after = read_all(three, "events")
+    found_again("kafka, 3 nodes: installed again", chain(*before.values()), chain(*after.values()), seconds)
+    assert after == before
+    killed = [number for number in range(3) if "no clean shutdown file was found" in three.log(number)]
+    assert len(killed) <= 1, "only the last one has nobody to hand over to"
+    with numbering(three, "events") as ledger, ledger.running():
+        pass
