@@ -8,7 +8,7 @@ from tests.cluster.charts.cassandra_client import CHEAP, Writer, connected, numb
 from tests.cluster.charts.ledger import Ledger
 from tests.cluster.charts.release import Release
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("cassandra"), pytest.mark.images("cassandra")]
+pytestmark = [pytest.mark.cluster, pytest.mark.alone, pytest.mark.release("cassandra"), pytest.mark.images("cassandra")]
 
 
 def test_one_node_becomes_three_and_each_has_every_row(release: Callable[[str, str], Release]) -> None:

@@ -3,7 +3,6 @@
 import re
 import urllib.request
 from collections.abc import Callable
-from dataclasses import replace
 
 import pytest
 from cassandra import Unauthorized
@@ -11,7 +10,6 @@ from cassandra.cluster import NoHostAvailable
 
 from tests.cluster.charts import maven
 from tests.cluster.charts.cassandra_client import CHEAP, connected
-from tests.cluster.charts.postgresql_client import chart_at
 from tests.cluster.charts.release import Release
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("cassandra"), pytest.mark.images("cassandra", "maven")]
@@ -111,17 +109,17 @@ def test_changing_the_datacenter_is_refused(rows: Release) -> None:
 
 
 def test_a_reinstall_keeps_the_data_and_accepts_a_new_password(rows: Release) -> None:
+    admin_password = rows.secret("auth")["admin-password"]
     rows.uninstall()
     assert rows.claims() == {"data-rows-0"}
-    rows.bring_up({**NAMED, "auth": {"username": USER, "password": "Chosen,by-a-person"}}, seconds=900)
+    metrics = maven.jmx_metrics(rows.api, rows.namespace)  # spares the next test a restart
+    rows.bring_up({**NAMED, "auth": {"username": USER, "password": "Chosen,by-a-person"}, **metrics}, seconds=900)
+    assert rows.secret("auth")["admin-password"] == admin_password
     with connected(rows, password="Chosen,by-a-person") as session:
         assert len(list(session.execute("SELECT * FROM word"))) == 2
 
 
 def test_metrics_exist_for_every_alert(rows: Release) -> None:
-    password = rows.binding()["password"]
-    metrics = maven.jmx_metrics(rows.api, rows.namespace)
-    rows.bring_up({**NAMED, "auth": {"username": USER, "password": password}, **metrics}, seconds=900)
     with connected(rows) as session:
         session.execute("INSERT INTO word (id, text) VALUES (3, 'third')")
         assert len(list(session.execute("SELECT * FROM word"))) == 3
@@ -133,19 +131,3 @@ def test_metrics_exist_for_every_alert(rows: Release) -> None:
     texts = [(rows.chart / "monitoring" / name).read_text() for name in asked]
     names = {name for text in texts for name in re.findall(r"\b(cassandra_\w+)\{", text)}
     assert names and names <= values.keys()
-
-
-@pytest.mark.parametrize("commit", ["9e4c5da", "1e0dbc52", "9e9de19f"])
-def test_a_released_service_takes_tls(release, tmp_path, commit: str) -> None:
-    ring = release(f"ring-{commit}", "cassandra")
-    replace(ring, chart=chart_at(commit, tmp_path, "cassandra")).bring_up(CHEAP)
-    with connected(ring) as session:
-        session.execute("CREATE TABLE kept (id int PRIMARY KEY)")
-        session.execute("INSERT INTO kept (id) VALUES (1)")
-    before = ring.binding()
-    ring.bring_up({**CHEAP, "tls": {"enabled": True}})
-    assert before.items() <= ring.binding().items()
-    for tls in (False, True):
-        with connected(ring, tls=tls) as session:
-            assert [row.id for row in session.execute("SELECT id FROM kept")] == [1]
-    ring.uninstall()

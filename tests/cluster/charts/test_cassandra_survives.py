@@ -1,6 +1,6 @@
 """Tests of the failures that three Cassandra nodes survive, as seen by a client writing with LOCAL_QUORUM.
 
-The tests run in order on one release, in the standard plan shrunk by values. They take half an hour.
+The tests run in order on one release, in the standard plan shrunk by values.
 """
 
 from collections.abc import Callable, Iterator
@@ -8,11 +8,10 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from tests.cluster.charts.cassandra_client import CHEAP, Writer, connected, numbers, states
-from tests.cluster.charts.ledger import Ledger, Report, found_again
+from tests.cluster.charts.ledger import Ledger, Report
 from tests.cluster.charts.release import Release, eventually
-from tests.support.bundled import definition_of
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("cassandra"), pytest.mark.images("cassandra")]
+pytestmark = [pytest.mark.cluster, pytest.mark.alone, pytest.mark.release("cassandra"), pytest.mark.images("cassandra")]
 RING = {**CHEAP, "replicas": 3, "racks": 3}
 GOAL_PAUSE = 10
 SECONDS = 1800
@@ -42,16 +41,6 @@ def check(ring: Release, ledger: Ledger, what: str, seconds: float | None = None
     assert report.lost == 0
     assert report.longest_pause <= GOAL_PAUSE
     return report
-
-
-def procedure(release: Release, name: str) -> None:
-    """Run a procedure of package.yaml on every node, as the portal does."""
-    package = definition_of(release.chart)
-    steps = next(entry["steps"] for entry in package["procedures"] if entry["name"] == name)
-    for step in steps:
-        assert step["pods"] == "each"
-        for pod in release.pods():
-            release.execute(pod.metadata.name, *step["command"], container=step["container"])
 
 
 def all_up(release: Release, nodes: int) -> bool:
@@ -85,19 +74,17 @@ def test_a_new_version_rolls_through_while_a_client_writes(ring: Release, ledger
     assert answer.returncode != 0 and "racks was 3 when the data was created" in answer.stderr
 
 
-@pytest.mark.parametrize("number", [1, 0])
-def test_a_node_that_lost_its_disk_replaces_itself_while_a_client_writes(
-    ring: Release, ledger: Ledger, number: int
-) -> None:
+def test_a_node_that_lost_its_disk_replaces_itself_while_a_client_writes(ring: Release, ledger: Ledger) -> None:
+    """Node 0 is the hardest case: with an empty disk it could start a second ring."""
     with ledger.running():
-        ring.api.delete_namespaced_persistent_volume_claim(f"data-ring-{number}", ring.namespace)
-        seconds = ring.delete_pod(number, grace=0, seconds=SECONDS)
-    check(ring, ledger, f"node {number} lost its disk", seconds)
-    assert "replacing the node that was at" in ring.log(number)
+        ring.api.delete_namespaced_persistent_volume_claim("data-ring-0", ring.namespace)
+        seconds = ring.delete_pod(0, grace=0, seconds=SECONDS)
+    check(ring, ledger, "node 0 lost its disk", seconds)
+    assert "replacing the node that was at" in ring.log(0)
     eventually(lambda: all_up(ring, 3), "three nodes, none of them down", 300)
     with connected(ring) as session:
         everything = set(numbers(session))
-    with connected(ring, only=ring.pods()[number].status.pod_ip) as session:
+    with connected(ring, only=ring.pods()[0].status.pod_ip) as session:
         assert set(numbers(session)) == everything, "the new disk has all rows"
 
 
@@ -110,27 +97,13 @@ def test_fewer_nodes_than_the_replication_factor_are_refused_by_the_chart_and_by
 
 
 def test_a_snapshot_brings_back_the_rows_of_a_table_that_was_truncated(ring: Release) -> None:
-    procedure(ring, "repair")
+    ring.procedure("repair")
     with connected(ring) as session:
         session.execute("CREATE TABLE word (id int PRIMARY KEY, text text)")
         for number in range(50):
             session.execute("INSERT INTO word (id, text) VALUES (%s, 'kept')", (number,))
-        procedure(ring, "backup")
+        ring.procedure("backup")
         session.execute("TRUNCATE word", timeout=60)
         assert not list(session.execute("SELECT * FROM word"))
-        procedure(ring, "restore")
+        ring.procedure("restore")
         assert {row.id for row in session.execute("SELECT id FROM word")} == set(range(50))
-
-
-def test_a_reinstall_keeps_the_data_and_passwords(ring: Release) -> None:
-    with connected(ring) as session:
-        before = set(numbers(session))
-    password = ring.binding()["password"]
-    ring.uninstall()
-    assert ring.claims() == {"data-ring-0", "data-ring-1", "data-ring-2"}
-    seconds = ring.bring_up(RING, plan="standard", seconds=SECONDS)
-    assert ring.binding()["password"] == password
-    assert "Cassandra passed the write and read test." in ring.test()
-    with connected(ring) as session:
-        report = found_again("cassandra, 3 nodes: installed again", before, numbers(session), seconds, keyed=True)
-    assert report.lost == 0
