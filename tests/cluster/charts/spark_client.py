@@ -140,6 +140,11 @@ def alive(release: Release) -> set[str]:
     return {worker["id"] for worker in master(release).get("workers", []) if worker["state"] == "ALIVE"}
 
 
+def busy(release: Release) -> int:
+    """Return the number of workers that run an executor of Spark Connect."""
+    return sum(worker["coresused"] > 0 for worker in master(release).get("workers", []) if worker["state"] == "ALIVE")
+
+
 def wait_for_workers(release: Release, number: int, seconds: float = SLOW) -> None:
     """Wait until the master knows exactly this many workers."""
     eventually(lambda: len(alive(release)) == number, f"{number} workers are registered", seconds)

@@ -1,9 +1,8 @@
-"""Tests of Spark's larger plans with reduced resources: a master that loses power, and autoscaled workers.
+"""Tests of Spark's standard plan with reduced resources: the machine of the master and of a worker loses power.
 
 $ANYWHERE_CLUSTER_TOOL is a command that cuts the power of a machine and brings it back: TOOL node off|on NAME.
 """
 
-import threading
 import time
 from collections.abc import Callable
 
@@ -15,6 +14,7 @@ from tests.cluster.charts.spark_client import (
     CONNECTORS,
     TINY,
     Numbers,
+    busy,
     connected,
     long_query,
     master,
@@ -22,15 +22,19 @@ from tests.cluster.charts.spark_client import (
     warm_up,
 )
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("spark"), pytest.mark.images("spark", "spark-connectors")]
-# The plans set the number of workers; each has one core.
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.alone,
+    pytest.mark.release("spark"),
+    pytest.mark.images("spark", "spark-connectors"),
+]
+# The plan sets the number of workers; each has one core.
 SHRUNK = {
     **TINY,
     **CONNECTORS,
     "workers": {key: value for key, value in TINY["workers"].items() if key != "replicas"},
     "bindings": {"objectStore": "lake-binding"},
 }
-BY_LOAD = {"minimum": 1, "maximum": 2, "cpuPercent": 40}
 
 
 @pytest.fixture(scope="module")
@@ -53,11 +57,6 @@ def move(release: Release, component: str, away_from: set[str]) -> None:
         release.api.delete_namespaced_pod(pod.metadata.name, release.namespace)
         eventually(lambda: release.places(component) - away_from - {None}, f"the {component} has another place", 180)
     release.wait_for_all(SLOW)
-
-
-def busy(release: Release) -> int:
-    """Return the number of workers that run an executor of Spark Connect."""
-    return sum(worker["coresused"] > 0 for worker in master(release).get("workers", []) if worker["state"] == "ALIVE")
 
 
 def test_three_workers_on_three_machines_share_a_query(sums: Release) -> None:
@@ -94,39 +93,3 @@ def test_the_master_recovers_its_state_after_a_power_loss(sums: Release, power: 
     logs = sums.run(sums.kubectl, "-n", sums.namespace, "logs", pod, "--previous").stdout if anew else ""
     assert not anew or "is not starting any executor: restarting" in logs
     sums.wait_for_all(SLOW)
-
-
-@pytest.fixture(scope="module")
-def large(lake: Release, release: Callable[[str, str], Release]) -> Release:
-    """Return Spark in the large plan, autoscaled between one and two workers."""
-    made = release("large", "spark")
-    made.bring_up({**SHRUNK, "workers": {**SHRUNK["workers"], "autoscaling": BY_LOAD}}, plan="large", seconds=SLOW)
-    warm_up(made)
-    # Starting up also causes load, which may have added a second worker temporarily.
-    wait_for_workers(made, 1)
-    return made
-
-
-def test_workers_autoscale_up_and_down_with_the_load(large: Release) -> None:
-    writer = Numbers(large, "s3a://data/load")
-    ledger = Ledger(writer, between=8.0)
-    rows: list[int] = []
-
-    def ask() -> None:
-        with connected(large) as session:
-            while busy(large) < 2:
-                rows.append(sum(row.rows for row in long_query(session, 12, 2.0)))
-
-    with ledger.running(1):
-        asked = threading.Thread(target=ask, daemon=True)
-        started = time.monotonic()
-        asked.start()
-        wait_for_workers(large, 2)
-        came = time.monotonic() - started
-        asked.join(SLOW)
-        assert not asked.is_alive(), "the second worker was not used"
-        wait_for_workers(large, 1)
-        eventually(lambda: len(large.pods("worker")) == 1, "its pod is gone", SLOW)
-    report = ledger.report("spark: from 1 worker to 2 by load and back", writer.read(), came)
-    assert report.lost == 0
-    assert set(rows) == {12 * 2 * 20_000}, "no query, or a wrong one"

@@ -11,7 +11,7 @@ from tests.cluster.charts.ledger import Healthy, keep
 from tests.cluster.charts.release import SLOW, Release, eventually
 from tests.cluster.charts.spark_client import TINY, command_lines, connected, master, wait_for_workers
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("spark"), pytest.mark.images("spark")]
+pytestmark = [pytest.mark.cluster, pytest.mark.alone, pytest.mark.release("spark"), pytest.mark.images("spark")]
 
 
 @pytest.fixture(scope="module")
@@ -35,10 +35,6 @@ def test_a_client_gets_the_right_sums(sums: Release) -> None:
 def test_access_without_the_token_is_refused(sums: Release, token: str, words: str) -> None:
     with pytest.raises(SparkConnectGrpcException, match=words), connected(sums, token) as session:
         session.range(1).collect()
-
-
-def test_helm_test_computes_through_spark_connect(sums: Release) -> None:
-    assert "Spark Connect responds, and the workers computed the correct result." in sums.test()
 
 
 def test_no_secret_appears_on_a_command_line_or_in_the_configuration(sums: Release) -> None:

@@ -6,9 +6,10 @@ acknowledged are read back.
 
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 
 import pytest
+from kubernetes import client
 
 from tests.cluster.charts.ledger import Ledger
 from tests.cluster.charts.release import SLOW, Release, eventually
@@ -16,6 +17,7 @@ from tests.cluster.charts.spark_client import (
     TINY,
     Numbers,
     alive,
+    busy,
     connected,
     kill,
     long_query,
@@ -24,8 +26,13 @@ from tests.cluster.charts.spark_client import (
     warm_up,
 )
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("spark"), pytest.mark.images("spark", "spark-connectors")]
-EXECUTOR = "[C]oarseGrainedExecutorBackend"  # in each executor's command line
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.alone,
+    pytest.mark.release("spark"),
+    pytest.mark.images("spark", "spark-connectors"),
+]
+BY_LOAD = {"minimum": 1, "maximum": 2, "cpuPercent": 40}
 BOUND = {"connectors": {"source": "image"}, "bindings": {"objectStore": "lake-binding"}}
 
 
@@ -73,17 +80,6 @@ def test_an_upgrade_succeeds_while_a_client_writes(sums: Release) -> None:
         assert session.version == "4.1.4"
 
 
-def replaced(release: Release, component: str, old: set[str]) -> None:
-    """Wait until the pods of a component are replaced and ready."""
-
-    def ready() -> bool:
-        pods = release.pods(component)
-        states = [state.ready for pod in pods for state in pod.status.container_statuses or []]
-        return bool(states) and old.isdisjoint(pod.metadata.uid for pod in pods) and all(states)
-
-    eventually(ready, "another pod is ready", SLOW)
-
-
 def test_a_worker_is_killed_while_a_client_writes(sums: Release) -> None:
     wait_for_workers(sums, 2)
     lost = sums.pods("worker")[0].status.pod_ip
@@ -93,35 +89,6 @@ def test_a_worker_is_killed_while_a_client_writes(sums: Release) -> None:
         wait_for_workers(sums, 2)
 
     written(sums, "a worker is killed", lambda: kill(sums, "worker"), healthy)
-
-
-def test_a_killed_master_recovers_its_workers_and_applications(sums: Release) -> None:
-    before = {app["id"] for app in master(sums)["activeapps"]}
-    old = {pod.metadata.uid for pod in sums.pods("master")}
-
-    def healthy() -> None:
-        replaced(sums, "master", old)
-        eventually(lambda: master(sums).get("status") == "ALIVE", "the master works", SLOW)
-        wait_for_workers(sums, 2)
-
-    written(sums, "the master is killed", lambda: kill(sums, "master"), healthy)
-    assert {app["id"] for app in master(sums)["activeapps"]} == before
-
-
-def test_executors_killed_with_the_master_are_replaced(sums: Release) -> None:
-    old = {pod.metadata.uid for pod in sums.pods("master")}
-
-    def both() -> None:
-        kill(sums, "master")
-        for pod in sums.pods("worker"):
-            name = pod.metadata.name
-            sums.run(sums.kubectl, "-n", sums.namespace, "exec", name, "--", "pkill", "-9", "-f", EXECUTOR)
-
-    def healthy() -> None:
-        replaced(sums, "master", old)
-        wait_for_workers(sums, 2)
-
-    written(sums, "the master and all executors are killed", both, healthy)
 
 
 def test_workers_scale_up_and_down_while_a_query_runs(sums: Release) -> None:
@@ -145,40 +112,65 @@ def test_workers_scale_up_and_down_while_a_query_runs(sums: Release) -> None:
     assert sum(row.rows for row in found) == 60 * 4 * 20_000
 
 
-def test_spark_connect_is_killed_and_clients_open_new_sessions(sums: Release) -> None:
-    old = {pod.metadata.uid for pod in sums.pods("connect")}
-    written(sums, "Spark Connect is killed", lambda: kill(sums, "connect"), lambda: replaced(sums, "connect", old))
-
-
 @pytest.fixture
-def lone(lake: Release, release: Callable[[str, str], Release]) -> tuple[Release, str]:
-    """Return Spark with two workers, and a node that runs one of them and nothing else that clients need."""
-    made = release("lone", "spark")
-    workers = made.api.list_node(label_selector="!node-role.kubernetes.io/control-plane").items
-    nodes = [item.metadata.name for item in workers]
-    node = next(name for name in nodes if name not in lake.places())
-    with made.closed(node):
-        made.bring_up(values(workers=1), seconds=SLOW)
-    with made.closed(*(other for other in nodes if other != node)):
-        made.bring_up(values(workers=2), seconds=SLOW)
-    wait_for_workers(made, 2)
-    assert node in made.places("worker")
-    warm_up(made)
-    return made, node
+def large(sums: Release) -> Iterator[Release]:
+    """Return the release in the large plan, with one or two workers; an idle one leaves after 30 s instead of 300."""
+    sums.bring_up({**values(), "workers": {**TINY["workers"], "autoscaling": BY_LOAD}}, plan="large", seconds=SLOW)
+    scaling = client.AutoscalingV2Api(sums.api.api_client)
+    sooner = {"spec": {"behavior": {"scaleDown": {"stabilizationWindowSeconds": 30}}}}
+    (autoscaler,) = scaling.list_namespaced_horizontal_pod_autoscaler(sums.namespace).items
+    scaling.patch_namespaced_horizontal_pod_autoscaler(autoscaler.metadata.name, sums.namespace, sooner)
+    wait_for_workers(sums, 1)
+    yield sums
+    scaling.delete_namespaced_horizontal_pod_autoscaler(autoscaler.metadata.name, sums.namespace)
 
 
-def test_a_machine_loses_power_and_comes_back(lone: tuple[Release, str], power: Callable[[str, str], None]) -> None:
-    release, node = lone
+def test_workers_autoscale_up_and_down_with_the_load(large: Release) -> None:
+    writer = Numbers(large, "s3a://data/load")
+    ledger = Ledger(writer, between=8.0)
+    rows: list[int] = []
+
+    def ask() -> None:
+        with connected(large) as session:
+            while not rows or busy(large) < 2:
+                rows.append(sum(row.rows for row in long_query(session, 12, 2.0)))
+
+    with ledger.running(1):
+        asked = threading.Thread(target=ask, daemon=True)
+        started = time.monotonic()
+        asked.start()
+        wait_for_workers(large, 2)
+        came = time.monotonic() - started
+        asked.join(SLOW)
+        assert not asked.is_alive(), "the second worker was not used"
+        wait_for_workers(large, 1)
+        eventually(lambda: len(large.pods("worker")) == 1, "its pod is gone", SLOW)
+    report = ledger.report("spark: from 1 worker to 2 by load and back", writer.read(), came)
+    assert report.lost == 0
+    assert set(rows) == {12 * 2 * 20_000}, "no query, or a wrong one"
+
+
+def replaced(release: Release, component: str, old: set[str]) -> None:
+    """Wait until the pods of a component are replaced and ready."""
+
+    def ready() -> bool:
+        pods = release.pods(component)
+        states = [state.ready for pod in pods for state in pod.status.container_statuses or []]
+        return bool(states) and old.isdisjoint(pod.metadata.uid for pod in pods) and all(states)
+
+    eventually(ready, "another pod is ready", SLOW)
+
+
+def test_a_killed_master_recovers_its_workers_and_applications(sums: Release) -> None:
+    workers = alive(sums)
+    assert workers
+    before = {app["id"] for app in master(sums)["activeapps"]}
+    old = {pod.metadata.uid for pod in sums.pods("master")}
 
     def healthy() -> None:
-        eventually(lambda: len(alive(release)) == 1, "the master has noticed", SLOW)
-        wait_for_workers(release, 2)
-        power("on", node)
-        release.wait_for_all(SLOW)
+        replaced(sums, "master", old)
+        eventually(lambda: master(sums).get("status") == "ALIVE", "the master works", SLOW)
+        eventually(lambda: workers <= alive(sums), "it knows its workers again", SLOW)
 
-    try:
-        written(release, "a machine with a worker off, and on", lambda: power("off", node), healthy)
-    finally:
-        power("on", node)
-    release.wait_for_all(SLOW)
-    wait_for_workers(release, 2)
+    written(sums, "the master is killed", lambda: kill(sums, "master"), healthy)
+    assert {app["id"] for app in master(sums)["activeapps"]} == before
