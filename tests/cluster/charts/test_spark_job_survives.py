@@ -15,21 +15,21 @@ from tests.cluster.charts.release import SLOW, Release, eventually
 from tests.cluster.charts.spark_jobs import SMALL, finished, log
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("spark-jobs"), pytest.mark.images("spark")]
-# Thirty two-second tasks whose results stay on the executors until all are done; prints their count and sum.
+# Thirty tasks, one a second, whose results stay on the executors until all are done; prints their count and sum.
 LONG = """
 import time
-from operator import add
 
 from pyspark.sql import SparkSession
 
 
 def slowly(numbers):
-    time.sleep(2)
+    time.sleep(executors)
     return [(number % 3, (1, number)) for number in numbers]
 
 
 print("BEGIN", flush=True)
 context = SparkSession.builder.getOrCreate().sparkContext
+executors = int(context.getConf().get("spark.executor.instances"))
 numbers = context.range(0, 30_000, numSlices=30).mapPartitions(slowly)
 found = numbers.reduceByKey(lambda one, two: (one[0] + two[0], one[1] + two[1]), 3).collect()
 print("SUMS", len(found), sum(count for _, (count, _) in found), sum(total for _, (_, total) in found), flush=True)
@@ -48,6 +48,8 @@ def started(release: Callable[[str, str], Release], name: str, executors: int = 
 
 def done(job: Release) -> int:
     """Return the number of finished tasks, or 0 while it is unknown."""
+    if not any(pod.status.pod_ip for pod in job.pods("driver")):
+        return 0
     with contextlib.suppress(OSError, IndexError, ValueError, TypeError):
         applications = json.loads(job.numbers("driver", 4040, "/api/v1/applications"))
         where = f"/api/v1/applications/{applications[0]['id']}/jobs"
@@ -83,32 +85,40 @@ def test_a_finished_job_is_deleted_after_its_ttl_and_the_next_change_reruns_it(
     release: Callable[[str, str], Release],
 ) -> None:
     job = release("brief", "spark-job")
-    values = {**SMALL, "main": {"text": "print('done')\n"}, "keepSeconds": 30}
+    values = {**SMALL, "main": {"text": "print('done')\n"}, "keepSeconds": 15}
     assert job.apply(values).returncode == 0
     ended = finished(job)
     assert ended.status.succeeded == 1, log(job)
     assert log(job).strip().endswith("done")
     eventually(lambda: not jobs(job) and not job.pods("driver"), "job and pod are gone", 120)
-    assert time.time() - ended.status.completion_time.timestamp() >= 30
+    assert time.time() - ended.status.completion_time.timestamp() >= 15
     assert job.apply(values).returncode == 0
     assert finished(job).metadata.uid != ended.metadata.uid
 
 
-def test_a_killed_driver_is_retried_and_succeeds(release: Callable[[str, str], Release]) -> None:
-    job = started(release, "driver", retries=1)
+@pytest.mark.alone
+def test_a_killed_driver_costs_a_retry_and_a_killed_executor_none(release: Callable[[str, str], Release]) -> None:
+    job = started(release, "killed", retries=1)
     in_the_middle(job)
-    old = job.pods("driver")[0].metadata
+    metrics = job.numbers("driver", 4040, "/metrics/prometheus/")
+    first = job.pods("driver")[0].metadata
+    kill(job, first.name)
+    assert not job.without_numbers(metrics)
+    eventually(lambda: first.uid not in {pod.metadata.uid for pod in job.pods("driver")}, "the first driver is gone")
+
+    in_the_middle(job)
+    (old,) = (pod.metadata for pod in job.staying("executor") if pod.metadata.owner_references[0].uid != first.uid)
     kill(job, old.name)
+    eventually(lambda: {pod.metadata.uid for pod in job.staying("executor")} - {old.uid}, "another executor", SLOW)
     over = finished(job)
     assert (over.status.succeeded, over.status.failed) == (1, 1), log(job)
-    assert [pod.metadata.uid for pod in job.pods("driver")] != [old.uid]
     assert log(job).count(RIGHT) == 1
     eventually(lambda: not job.pods("executor"), "the executors are gone, those of the first driver as well", 120)
 
 
 def test_a_driver_that_is_evicted_costs_no_retry(release: Callable[[str, str], Release]) -> None:
     job = release("evicted", "spark-job")
-    text = "import time\nprint('BEGIN', flush=True)\ntime.sleep(60)\nprint('done')\n"
+    text = "import time\nprint('BEGIN', flush=True)\ntime.sleep(20)\nprint('done')\n"
     assert job.apply({**SMALL, "main": {"text": text}, "retries": 0}).returncode == 0
     eventually(lambda: "BEGIN" in driver_logs(job), "the program runs", SLOW)
     old = job.pods("driver")[0].metadata
@@ -120,17 +130,7 @@ def test_a_driver_that_is_evicted_costs_no_retry(release: Callable[[str, str], R
     assert "done" in log(job)
 
 
-def test_the_tasks_of_a_killed_executor_are_rerun(release: Callable[[str, str], Release]) -> None:
-    job = started(release, "executor", retries=0)
-    in_the_middle(job)
-    (old,) = job.pods("executor")
-    kill(job, old.metadata.name)
-    eventually(lambda: {pod.metadata.uid for pod in job.staying("executor")} - {old.metadata.uid}, "another", SLOW)
-    over = finished(job)
-    assert (over.status.succeeded, over.status.failed) == (1, None), log(job)
-    assert RIGHT in log(job)
-
-
+@pytest.mark.alone
 def test_a_job_succeeds_when_an_executors_machine_loses_power(
     release: Callable[[str, str], Release], power: Callable[[str, str], None]
 ) -> None:
