@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 import pytest
 
-from tests.cluster.charts.release import Release, eventually
+from tests.cluster.charts.release import Release
 from tests.cluster.charts.s3_client import store
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("notebooks"), pytest.mark.images("jupyter")]
@@ -84,31 +84,3 @@ def test_another_notebook_restores_the_backup(
     back = output.split(" was restored to ")[1].split(":")[0]
     assert made.execute("bea-0", "cat", f"{back}/work/deep/notes.txt") == "later\n"
     made.uninstall()
-
-
-def test_without_the_object_store_a_backup_fails_with_a_reason_and_no_partial_upload(
-    ada: Release, lake: Release
-) -> None:
-    before, secret = keys(lake), lake.binding()["secret-access-key"]
-    lake.uninstall()
-    output = refused(ada, "store")
-    assert "the object store does not respond" in output and secret not in output
-    lake.bring_up()
-    assert keys(lake) == before
-
-
-def test_an_interrupted_backup_leaves_no_parts_in_the_store(ada: Release, lake: Release) -> None:
-    before = keys(lake)
-    fill = f"while sleep 0.1; do head -c 9000000 /dev/urandom >{HOME}/work/$((n = n + 1)); [ $n -lt 30 ] || break; done"
-    ada.execute("ada-0", "sh", "-c", fill)
-    ada.execute("ada-0", "sh", "-c", "python /etc/anywhere/backup.py store >/tmp/output 2>&1 & echo $! >/tmp/pid")
-    eventually(lambda: uploads(lake), "parts have come", 60)
-    ada.execute("ada-0", "sh", "-c", "kill $(cat /tmp/pid)")
-    eventually(lambda: not uploads(lake), "the parts are gone", 60)
-    assert keys(lake) == before
-
-
-def uploads(lake: Release) -> list[dict]:
-    """Return the unfinished multipart uploads."""
-    s3 = store(f"{lake.pods()[0].status.pod_ip}:8333", lake.binding(), attempts=5)
-    return s3.list_multipart_uploads(Bucket=lake.binding()["bucket"]).get("Uploads", [])

@@ -12,13 +12,18 @@ from tests.cluster.charts.jupyter_client import ask, ingress, reached
 from tests.cluster.charts.ledger import Ledger
 from tests.cluster.charts.release import Release, eventually
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("notebooks"), pytest.mark.images("jupyter", "jupyter-earlier")]
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.alone,
+    pytest.mark.release("notebooks"),
+    pytest.mark.images("jupyter", "jupyter-earlier"),
+]
 EARLIER = {"serverVersion": "2026-09-28"}
 
 
 @pytest.fixture(scope="module")
 def notebook(release: Callable[[str, str], Release]) -> Release:
-    """Return the shared release, with an image that is one week older."""
+    """Return the shared release, with an older image."""
     made = release("saving", "jupyter")
     made.external = {"resources": {"cpu": "50m", "memory": "512Mi"}, "ingress": ingress(made, "/saving")}
     made.bring_up({**made.external, **EARLIER})
@@ -65,7 +70,7 @@ def test_an_image_upgrade_loses_no_saved_file(notebook: Release, saving: Ledger)
         seconds = notebook.bring_up(notebook.external)
     reached(notebook)
     assert ask(notebook, "api")[1]["version"] != before
-    report = saving.report("jupyter, the image of a week later", since(notebook, saving), seconds)
+    report = saving.report("jupyter, a later image", since(notebook, saving), seconds)
     assert report.lost == 0
     assert report.longest_pause <= 60
 

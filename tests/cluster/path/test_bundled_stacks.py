@@ -6,6 +6,7 @@ import io
 import json
 import re
 import secrets
+import shutil
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
@@ -16,10 +17,12 @@ from kubernetes import client, config
 from playwright.sync_api import Page
 from pyarrow import parquet
 
+from tests.charts.chart import ROOT, find_helm
 from tests.cluster.charts import s3_client
 from tests.cluster.charts.cassandra_client import CHEAP
 from tests.cluster.charts.kafka_client import SIGNED_IN
-from tests.cluster.charts.spark_client import COPY, TINY, serve_jars
+from tests.cluster.charts.release import Release
+from tests.cluster.charts.spark_client import COPY, TINY, command_lines, connected, serve_jars
 from tests.support.browser import chromium, seat
 from tests.support.command_line import CommandLine
 from tests.support.ingress import gateway
@@ -27,6 +30,7 @@ from tests.support.waiting import wait_for
 
 pytestmark = [
     pytest.mark.cluster,
+    pytest.mark.alone,
     pytest.mark.release("notebooks"),
     pytest.mark.images("cassandra", "spark", "spark-connectors", "jupyter", "jupyter-pyspark"),
 ]
@@ -34,6 +38,9 @@ Kubectl = Callable[..., str]
 SECONDS = 1500  # for nine Java processes to start on a machine with two cores
 RECORDS = 300
 SPARK = {key: TINY[key] for key in ("workers", "connect", "master")}
+HISTORY = {"enabled": True, "resources": {"cpu": "200m", "memory": "600Mi"}}
+# Two of the connectors share a jar.
+JARS = len({line.split()[2] for line in (ROOT / "common/files/spark/connectors-4.1.txt").read_text().splitlines()[1:]})
 OFFICIAL = "docker.io/apache/spark:4.1.4"
 PRODUCE = f"""{SIGNED_IN}
 seq 0 {RECORDS - 1} | /opt/kafka/bin/kafka-console-producer.sh --bootstrap-server "$HOSTNAME.$DOMAIN:9092" \
@@ -76,13 +83,16 @@ def query(kubectl: Kubectl, namespace: str, name: str, statement: str) -> str:
     return kubectl("-n", namespace, "exec", "-i", f"{name}-0", "-c", "cassandra", "--", "sh", "-c", ask, stdin=rc)
 
 
-def ids_in_the_store(login: dict[str, str], port: int) -> list[int]:
-    """Return the ids in the files of the job, read without Spark through a local port."""
-    client = s3_client.store(f"127.0.0.1:{port}", login)
-    listed = client.list_objects_v2(Bucket=login["bucket"], Prefix="jobs/")["Contents"]
-    files = [item["Key"] for item in listed if item["Key"].endswith(".parquet")]
-    read = [client.get_object(Bucket=login["bucket"], Key=key)["Body"].read() for key in files]
-    return sorted(number for data in read for number in parquet.read_table(io.BytesIO(data))["id"].to_pylist())
+def stored_files(login: dict[str, str], port: int, prefix: str, suffix: str = "") -> list[bytes]:
+    """Return the contents of files in the object store, read without Spark through a local port."""
+    s3 = s3_client.store(f"127.0.0.1:{port}", login)
+    keys = [item["Key"] for item in s3.list_objects_v2(Bucket=login["bucket"], Prefix=prefix)["Contents"]]
+    return [s3.get_object(Bucket=login["bucket"], Key=key)["Body"].read() for key in keys if key.endswith(suffix)]
+
+
+def ids_in(files: list[bytes]) -> list[int]:
+    """Return the sorted ids in Parquet files."""
+    return sorted(number for data in files for number in parquet.read_table(io.BytesIO(data))["id"].to_pylist())
 
 
 @pytest.fixture(scope="module")
@@ -102,13 +112,56 @@ def images_of_spark(kubectl: Kubectl, namespace: str) -> set[str]:
     return {image for image in images if "/spark:" in image}
 
 
-def test_a_spark_job_takes_records_from_kafka_to_cassandra_and_the_object_store_of_the_data_stack(
-    aw: CommandLine, kubectl: Kubectl, name: str, mirror: dict[str, Any], forward: Callable[..., Any], tmp_path: Path
+@pytest.fixture
+def spark(name: str, core_api: client.CoreV1Api, tmp_path: Path) -> Release:
+    """Return the release of the Spark in the test's stack."""
+    helm = find_helm()
+    kubectl = shutil.which("kubectl") or str(Path(helm).parent / "kubectl")
+    return Release(f"{name}-spark", name, ROOT / "spark", helm, kubectl, core_api, tmp_path)
+
+
+def copy_with_spark_connect(spark: Release) -> None:
+    """Copy the records from Kafka to the table and the folder "numbers", and count them through Spark's catalog."""
+    with connected(spark) as session:
+        keys = ("bootstrap.servers", "security.protocol", "sasl.mechanism")
+        login = {"kafka." + key: session.conf.get("spark.bindings.kafka." + key) for key in keys}
+        events = session.read.format("kafka").options(**login, subscribe="events", startingOffsets="earliest").load()
+        rows = events.selectExpr("CAST(CAST(value AS string) AS int) AS id", "CAST(value AS string) AS text")
+        keyspace = session.conf.get("spark.bindings.cassandra.keyspace")
+        table = {"keyspace": keyspace, "table": "numbers"}
+        rows.write.format("org.apache.spark.sql.cassandra").options(**table).mode("append").save()
+        rows.write.mode("overwrite").parquet(f"s3a://{session.conf.get('spark.bindings.object-store.bucket')}/numbers")
+        counted = session.sql(f"SELECT count(*) AS n FROM cassandra.{keyspace}.numbers WHERE text LIKE '%7'")
+        assert counted.first().n == RECORDS // 10
+
+
+def assert_no_bound_secret_is_shown(kubectl: Kubectl, spark: Release, event_logs: list[bytes]) -> None:
+    """Assert that no credential of a member is in Spark's configuration, UI, event logs or command lines."""
+    shown = {
+        "configuration": str(spark.api.read_namespaced_config_map(spark.name, spark.namespace).data),
+        "UI": spark.numbers("connect", 4040, "/environment/"),
+        "event logs": b"".join(event_logs).decode(errors="replace"),
+        **{component: command_lines(spark, component) for component in ("master", "worker", "connect", "history")},
+    }
+    assert "spark.hadoop.fs.s3a.secret.key" in shown["UI"]
+    for member, key in (("kafka", "password"), ("cassandra", "password"), ("object-store", "secret-access-key")):
+        secret = binding(kubectl, spark.namespace, f"{spark.namespace}-{member}")[key]
+        assert not [place for place, text in shown.items() if secret in text], member
+
+
+def test_a_job_and_spark_connect_take_records_from_kafka_to_cassandra_and_the_object_store_of_the_data_stack(
+    aw: CommandLine,
+    kubectl: Kubectl,
+    spark: Release,
+    mirror: dict[str, Any],
+    forward: Callable[..., Any],
+    tmp_path: Path,
 ) -> None:
+    name = spark.namespace
     values = {
         "kafka": {"topics": {"declared": [{"name": "events", "partitions": 3}]}},
         "cassandra": CHEAP,
-        "spark": {**SPARK, **mirror},
+        "spark": {**TINY, **mirror, "history": HISTORY},
     }
     ended = install(aw, "data-stack", name, values, tmp_path)
     assert [(s["name"], s["state"]) for s in ended["steps"]] == [
@@ -119,13 +172,20 @@ def test_a_spark_job_takes_records_from_kafka_to_cassandra_and_the_object_store_
     assert bound == {f"{name}-kafka", f"{name}-cassandra", f"{name}-object-store"}
 
     kubectl("-n", name, "exec", f"{name}-kafka-0", "--", "bash", "-c", PRODUCE)
-    query(kubectl, name, f"{name}-cassandra", "CREATE TABLE jobs (id int PRIMARY KEY, text text)")
+    for table in ("jobs", "numbers"):
+        query(kubectl, name, f"{name}-cassandra", f"CREATE TABLE {table} (id int PRIMARY KEY, text text)")
+    for component, jars in (("connect", JARS), ("history", 36)):
+        pod = spark.pods(component)[0].metadata.name
+        assert f"{jars} jars fetched from" in kubectl("-n", name, "logs", pod, "-c", "connectors")
+    copy_with_spark_connect(spark)
+
     members = {"kafka": "kafka", "cassandra": "cassandra", "objectStore": "object-store"}
     job = {
         "driver": {"resources": {"cpu": "300m"}},
         "executors": {"resources": {"cpu": "300m"}},
         **mirror,
         "main": {"text": COPY},
+        "history": {"folder": f"spark-events/{spark.name}"},
         "bindings": {path: f"{name}-{member}-binding" for path, member in members.items()},
     }
     file = tmp_path / "job.yaml"
@@ -139,12 +199,20 @@ def test_a_spark_job_takes_records_from_kafka_to_cassandra_and_the_object_store_
         return f"COPIED {RECORDS} {sum(range(RECORDS))}\n" in kubectl("-n", name, "logs", *driver)
 
     wait_for(copied, "the job says what it copied", 600)
+    wait_for(
+        lambda: kubectl("-n", name, "get", "pods", *driver[:2], "--field-selector=status.phase=Succeeded"),
+        "its end",
+        120,
+    )
     assert images_of_spark(kubectl, name) == {OFFICIAL}
     counted = query(kubectl, name, f"{name}-cassandra", "SELECT count(*) FROM jobs")
     assert str(RECORDS) in counted.split(), counted
+    wait_for(lambda: f'"{name}-copy"' in spark.numbers("history", 18080, "/api/v1/applications"), "its history", 120)
     stored = binding(kubectl, name, f"{name}-object-store")
     with forward(name, f"{name}-object-store", 8333) as port:
-        assert ids_in_the_store(stored, port) == list(range(RECORDS))
+        for folder in ("jobs/", "numbers/"):
+            assert ids_in(stored_files(stored, port, folder, ".parquet")) == list(range(RECORDS))
+        assert_no_bound_secret_is_shown(kubectl, spark, stored_files(stored, port, f"spark-events/{spark.name}/"))
     shown = query(kubectl, name, f"{name}-cassandra", "SELECT text FROM jobs WHERE id = 7")
     assert "by job 7" in {line.strip() for line in shown.splitlines()}
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from urllib.parse import urlencode
 
 import pytest
@@ -30,7 +31,7 @@ def test_a_launched_notebook_has_its_environment_and_is_suspended_when_idle(aw, 
         sign_in(page)
         page.get_by_label("Service name").fill(name)
         page.locator("#service-namespace").fill(name)
-        page.locator("summary", has_text="Size").click()
+        page.locator("summary", has_text=re.compile("^Size")).click()
         page.get_by_label("Suspend the idle server").fill("1")
         page.get_by_role("button", name="Install", exact=True).click()
         with page.expect_popup(timeout=SLOWLY) as opened:
