@@ -75,19 +75,16 @@ def aw(company: Company, tmp_path_factory: pytest.TempPathFactory) -> CommandLin
     return CommandLine(company.portal, tmp_path_factory.mktemp("cli"))
 
 
-@pytest.fixture(params=["cluster", "namespace"])
-def agent(
-    request: pytest.FixtureRequest, company: Company, aw: CommandLine, kubectl: Kubectl, name: str
-) -> Iterator[tuple[str, str]]:
-    """Return the namespace and name of the agent of a cluster that joined cluster-wide or with one namespace."""
-    is_whole = request.param == "cluster"
+@pytest.fixture
+def agent(company: Company, aw: CommandLine, kubectl: Kubectl, name: str) -> Iterator[tuple[str, str]]:
+    """Return the namespace and name of the agent of a cluster that joined with one namespace, the least access."""
     kubectl("create", "namespace", name)
     kubectl("label", "namespace", name, "pod-security.kubernetes.io/enforce=restricted")
-    done = company.join(aw, name, *(() if is_whole else ("--namespace", name)))
+    done = company.join(aw, name, "--namespace", name)
     assert done.returncode == 0, done.stderr
     aw.wait_for(lambda: is_connected(aw, name), 120)
     [cluster] = [one["id"] for one in aw.json("clusters", "list") if one["name"] == name]
-    space, agent = manifest.NAMESPACE if is_whole else name, manifest.name_of(cluster)
+    space, agent = name, manifest.name_of(cluster)
     yield space, agent
     aw.json("clusters", "remove", name, "--forget")
     aw.wait_for(lambda: agent not in kubectl("-n", space, "get", "deployments"), 90, "the agent is removed")

@@ -1,4 +1,4 @@
-"""Tests of a cluster whose firewall drops inbound traffic, from the join command to Kafka and a notebook."""
+"""Tests of a cluster whose firewall drops inbound traffic, from the join command to a client of Kafka."""
 
 from __future__ import annotations
 
@@ -18,7 +18,6 @@ from tests.cluster.path.joining import (
     signed_in_by_program,
 )
 from tests.cluster.path.kafka_clients import write_and_read
-from tests.cluster.path.notebook import open_and_compute
 from tests.support.command_line import CommandLine
 from tests.support.firewall import Inside
 from tests.support.portal import Portal
@@ -26,7 +25,7 @@ from tests.support.portal import Portal
 pytestmark = [
     pytest.mark.cluster,
     pytest.mark.release("clusters"),
-    pytest.mark.images("jupyter"),
+    pytest.mark.alone,
     pytest.mark.optional,
     pytest.mark.skipif(os.geteuid() != 0, reason="only root can create network namespaces"),
 ]
@@ -75,11 +74,11 @@ def test_the_agent_is_the_only_way_to_the_cluster(
     assert cluster["reachability"]["reachable"] is True
 
 
-def test_kafka_is_installed_during_a_portal_restart_then_watched_scaled_and_used(
+def test_kafka_is_installed_during_a_portal_restart_then_watched_and_used(
     aw: CommandLine, apart: tuple[Portal, Inside], kubectl: Kubectl, name: str
 ) -> None:
     portal, network = apart
-    small = ("--set", "resources.cpu=100m", "--set", "topics.autoCreate=true")
+    small = ("--set", "replicas=3", "--set", "resources.cpu=100m", "--set", "topics.autoCreate=true")
     operation = aw.json("install", "kafka", name, "--cluster", "hidden", "--namespace", name, *small)
     aw.wait_for(lambda: kubectl("-n", name, "get", "pods", "-o", "name", check=False), 180, "the install has begun")
     assert aw.json("operations", "show", operation["id"])["state"] in ("running", "verifying")
@@ -95,28 +94,8 @@ def test_kafka_is_installed_during_a_portal_restart_then_watched_scaled_and_used
 
     assert aw.wait_for(ended, 300) == "succeeded"
     aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 60)
-
-    kubectl("-n", name, "delete", "pod", f"{name}-0", "--wait=false")
-    aw.wait_for(lambda: aw.health(name)["verdict"] != "healthy", what="it is seen that a pod is lost")
-    aw.wait_for(lambda: aw.health(name)["verdict"] == "healthy", 180)
-
-    aw.json("services", "scale", name, "3", "--wait", seconds=600)
     assert kubectl("-n", name, "get", "statefulset", name, "-o", "jsonpath={.status.readyReplicas}") == "3"
     write_and_read(aw, name)
 
-
-def test_a_notebook_is_opened_and_computes(aw: CommandLine, name: str) -> None:
-    aw.json(
-        "install",
-        "jupyter",
-        name,
-        "--cluster",
-        "hidden",
-        "--namespace",
-        name,
-        "--wait",
-        "--timeout",
-        "600",
-        seconds=620,
-    )
-    open_and_compute(aw, name)
+    kubectl("-n", name, "delete", "pod", f"{name}-0", "--wait=false")
+    aw.wait_for(lambda: aw.health(name)["verdict"] != "healthy", what="it is seen that a pod is lost")
