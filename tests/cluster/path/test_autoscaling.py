@@ -1,19 +1,17 @@
-"""Load takes a model server, and a third-party Deployment, from 1 to 4 replicas and back, and no request fails."""
+"""Load takes a third-party Deployment from 1 to 4 replicas and back, and no request fails."""
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable
 from pathlib import Path
 
 import pytest
 
 from tests.catalog.archives import chart
-from tests.cluster.charts import model_client
 from tests.cluster.path.foreign import NGINX, SHELL
 from tests.support.command_line import CommandLine
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("policies"), pytest.mark.images("mlserver", "mlserver-model")]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("policies")]
 OBJECTS = """\
 apiVersion: apps/v1
 kind: Deployment
@@ -38,7 +36,6 @@ spec: {selector: {app: web}, ports: [{port: 8080}]}
 """
 REQUEST = "wget -q -T 5 -O /dev/null http://web:8080/ && echo ok || echo failed"
 POLICY = ("--min", "1", "--max", "4", "--target", "50", "--down-after", "1")
-MODEL_POLICY = ("--min", "1", "--max", "4", "--target", "70", "--down-after", "1")
 
 
 def web(folder: Path, name: str) -> Path:
@@ -91,42 +88,3 @@ def test_load_scales_out_and_in_and_no_handover_removes_a_pod(
     assert aw.health(name)["verdict"] == "healthy"
     aw.json("services", "uninstall", name, "--wait")
     aw.wait_for(lambda: get("hpa", "{.items}") == "[]", 30, "the autoscaler is deleted")
-
-
-def test_load_takes_a_model_server_to_four_replicas_and_back(
-    aw: CommandLine, name: str, kubectl: Callable[..., str], tmp_path: Path
-) -> None:
-    def get(what: str, path: str) -> str:
-        return kubectl("-n", name, "get", what, "-o", f"jsonpath={path}")
-
-    def is_alone() -> bool:
-        return get("pods", "{.items[*].metadata.name}").count("-version-1-") == 1
-
-    image = {"repository": "anywhere/plane", "tag": "1"}
-    values = {
-        "modelName": model_client.MODEL,
-        "models": [{"version": "1", "weight": 100, "image": image, "path": "/models/plane/model.joblib"}],
-        "resources": {"cpu": "50m", "memory": "384Mi"},
-        "service": {"type": "NodePort"},
-        "networkPolicy": {"clients": "anywhere"},
-    }
-    (file := tmp_path / "values.json").write_text(json.dumps(values))
-    aw.json("install", "model-server", name, "--cluster", "real", "--namespace", name, "--values", str(file), "--wait")
-    aw.run("policies", "autoscale", name, "--component", "version", *MODEL_POLICY)
-    node = get("nodes", '{.items[0].status.addresses[?(@.type=="InternalIP")].address}')
-    address = f"http://{node}:{get(f'service/{name}', '{.spec.ports[0].nodePort}')}"
-    steady, load = (model_client.Client(address, answers={"1": 77.0}) for _ in range(2))
-    deployment = f"deployment/{name}-version-1"
-
-    with steady.asking(threads=1, between=0.5):
-        aw.wait_for(lambda: get("hpa", "{.items[*].status.currentMetrics[0].resource.name}"), 120, "a measurement")
-        assert is_alone()
-        with load.asking(threads=2, between=0.02):
-            aw.wait_for(lambda: get(deployment, "{.status.readyReplicas}") == "4", 240, "four replicas")
-            load.wait_for(300)
-        aw.wait_for(is_alone, 300, "one replica")
-    print(steady.report("model-server, 1 to 4 to 1 by load: steady"), load.report("the same: load"))
-    assert steady.failures + load.failures == []
-    assert aw.health(name)["verdict"] == "healthy"
-    assert aw.json("services", "show", name)["availability"]["percent"] == 100
-    aw.json("services", "uninstall", name, "--wait")

@@ -11,18 +11,16 @@ from functools import partial
 
 import pytest
 
-from tests.cluster.charts.postgresql_client import PATRONI
 from tests.cluster.path.commands import NOTHING
 from tests.support.command_line import CommandLine
 from tests.support.power import IS_KIND, off
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("policies")]
 Kubectl = Callable[..., str]
-TWO_SERVERS = f"postgresql --set replicas=2 --set patroni.image.tag={PATRONI['image']['tag']}"
 
 
-def install(aw: CommandLine, name: str, package: str, *options: str) -> None:
-    aw.json("install", package, name, "--cluster", "real", "--plan", "small", *options, "--wait")
+def install(aw: CommandLine, name: str, package: str) -> None:
+    aw.json("install", package, name, "--cluster", "real", "--plan", "small", "--wait")
 
 
 def valkey(aw: CommandLine, kubectl: Kubectl, name: str, *command: str) -> str:
@@ -31,9 +29,8 @@ def valkey(aw: CommandLine, kubectl: Kubectl, name: str, *command: str) -> str:
     return kubectl("-n", name, "exec", "-i", f"{name}-0", "--", "valkey-cli", stdin=lines).split()[-1]
 
 
-@pytest.mark.parametrize("package", [TWO_SERVERS, "object-store"], ids=["postgresql", "object-store"])
-def test_what_the_portal_does_is_no_drift(aw: CommandLine, name: str, package: str) -> None:
-    install(aw, name, *package.split())
+def test_what_the_portal_does_is_no_drift(aw: CommandLine, name: str) -> None:
+    install(aw, name, "object-store")
     assert aw.json("healing", "check", name) == NOTHING
     for command in ("restart", "suspend", "resume"):
         aw.json("services", command, name, "--wait")
@@ -83,6 +80,7 @@ def test_edits_are_reverted_and_a_deleted_service_returns(aw: CommandLine, kubec
     assert "Restore 1 object" in aw.run("policies", "history", name)
 
 
+@pytest.mark.alone
 @pytest.mark.optional
 @pytest.mark.skipif(IS_KIND, reason="a volume of kind stays on its node")
 def test_a_pod_leaves_a_dead_node_once_a_person_confirms(aw: CommandLine, kubectl: Kubectl, name: str) -> None:

@@ -12,6 +12,7 @@ import yaml
 
 from tests.cluster.charts import s3_client
 from tests.cluster.charts.sizes import LESS
+from tests.cluster.path.commands import NOTHING
 from tests.support.command_line import CommandLine
 from tests.support.power import off
 
@@ -21,8 +22,8 @@ Kubectl = Callable[..., str]
 
 def install(aw: CommandLine, name: str, package: str, folder: Path) -> None:
     (values := folder / "values.yaml").write_text(yaml.safe_dump(LESS[package]))
-    aw.json("install", package, name, "--cluster", "real", "--plan", "standard", "--values", str(values))
-    aw.wait_for(lambda: aw.json("services", "show", name)["operation"]["state"] == "succeeded", 400, "the install")
+    options = ("--cluster", "real", "--plan", "standard", "--values", str(values))
+    aw.json("install", package, name, *options, "--wait", seconds=400)
 
 
 def rebuilt(aw: CommandLine, name: str) -> dict[str, Any]:
@@ -41,6 +42,7 @@ def test_the_policy_rebuilds_a_primary_whose_volume_is_gone(
 ) -> None:
     here = partial(kubectl, "-n", name)
     install(aw, name, "postgresql", tmp_path)
+    assert aw.json("healing", "check", name) == NOTHING, "what Patroni writes is no drift"
     aw.json("healing", "set", name, "--act", "lost_member")
     pod = here("get", "pods", "-l", "anywhere/role=primary", "-o", "jsonpath={.items[0].metadata.name}")
     sql = partial(
@@ -55,6 +57,7 @@ def test_the_policy_rebuilds_a_primary_whose_volume_is_gone(
     assert sql("SELECT count(*), pg_is_in_recovery() FROM numbers").strip() == "10000|t"
 
 
+@pytest.mark.alone
 def test_the_members_of_an_object_store_on_a_dead_node_are_rebuilt_once_a_person_confirms(
     aw: CommandLine, kubectl: Kubectl, name: str, tmp_path: Path, forward: Callable[..., Any]
 ) -> None:
