@@ -390,6 +390,12 @@ table-store:
     after: 10
     series:
       extenddb_mean_latency_seconds{pod="$release-6d4cf56db6-x7k2p"}: [0.5, 2]
+  TableStoreMemoryIsShort:
+    after: 5
+    labels: [{pod: $release-6d4cf56db6-x7k2p}]
+    series:
+      container_memory_working_set_bytes{pod="$release-6d4cf56db6-x7k2p", container="extenddb"}: [79, 81]
+      kube_pod_container_resource_limits{pod="$release-6d4cf56db6-x7k2p", container="extenddb", resource="memory"}: 100
 
 valkey:
   ValkeyDown:

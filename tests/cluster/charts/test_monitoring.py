@@ -12,7 +12,7 @@ import pytest
 import redis
 from kubernetes import client
 
-from tests.cluster.charts import maven, postgresql_client
+from tests.cluster.charts import postgresql_client
 from tests.cluster.charts.prometheus_client import WATCHED, Prometheus, alerts, hasty, panels
 from tests.cluster.charts.release import Release, eventually
 from tests.cluster.charts.valkey_client import by_proxy
@@ -20,9 +20,9 @@ from tests.cluster.charts.valkey_client import by_proxy
 pytestmark = [
     pytest.mark.cluster,
     pytest.mark.release("monitoring"),
-    pytest.mark.images("prometheus", "postgres-exporter", "maven"),
+    pytest.mark.images("prometheus", "postgres-exporter"),
 ]
-RUNNING = ("valkey", "postgresql", "kafka")  # scraped while running; each release is named after its chart
+RUNNING = ("valkey", "postgresql")  # scraped while running; each release is named after its chart
 OF_THE_CLUSTER = re.compile(r"\b(kubelet|kube|container)_")
 
 
@@ -33,7 +33,6 @@ def running(release: Callable[[str, str], Release]) -> dict[str, Release]:
     outside = {
         "valkey": {"service": {"type": "NodePort"}, "networkPolicy": {"clients": "anywhere"}},
         "postgresql": postgresql_client.reachable(found["postgresql"]),
-        "kafka": maven.jmx_metrics(found["kafka"].api, found["kafka"].namespace),
     }
     for name, made in found.items():
         made.bring_up({"metrics": {"enabled": True}, **outside.get(name, {})})

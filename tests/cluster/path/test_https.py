@@ -17,7 +17,12 @@ from tests.support.odd_server import make_certificates
 from tests.support.portal import free_ports
 from tests.support.traefik import INGRESS_CONTROLLER, traefik
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("monitoring"), pytest.mark.images("prometheus")]
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.release("monitoring"),
+    pytest.mark.images("prometheus"),
+    pytest.mark.alone,
+]
 Kubectl = Callable[..., str]
 
 

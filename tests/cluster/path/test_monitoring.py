@@ -1,27 +1,57 @@
-"""Monitoring installed by one click on a registered cluster, with the account that registering made."""
+"""Monitoring installed by one click: a service's series and alerts reach its organization, and no other."""
 
 from __future__ import annotations
 
+import json
+import os
+import secrets
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
 
-from tests.cluster.path.chaos import Api
+from tests.cluster.path.commands import Kubectl, done
 from tests.cluster.path.life_ways import Rest
+from tests.cluster.path.told import Told, install_monitoring, telling_portal
 from tests.support.charts import deployment
-from tests.support.command_line import CommandLine
 from tests.support.stacks import PACKAGE
 from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("monitoring"), pytest.mark.images("prometheus")]
+VALKEY_CLI = "REDISCLI_AUTH=$(cat /auth/node-password) valkey-cli --user anywhere-node --no-auth-warning"
+WITHOUT_PRIMARY = "rule.ValkeyWithoutPrimary"
 
 
-def test_a_service_shows_its_series(aw: CommandLine, api: Api, monitored: str, name: str) -> None:
-    assert api.call("GET", f"clusters/{monitored}/monitoring/")["state"] == "ready"
-    aw.json("install", "valkey", name, "--cluster", "real", "--set", "metrics.enabled=true", "--wait")
-    service = next(one for one in api.call("GET", "organizations/home/services/")["results"] if one["name"] == name)
+@pytest.fixture(scope="module")
+def told(kubeconfig: str, kubectl: Kubectl, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Told]:
+    """Return a portal that sends notices, with monitoring on its cluster until the tests end."""
+    try:
+        with telling_portal(kubeconfig, tmp_path_factory.mktemp("told")) as made:
+            cluster = install_monitoring(made.api)
+            (installed,) = made.aw.json("services", "list")
+            done(made.aw, "services", "change", installed["id"], "--set", "scrape.seconds=10")
+            assert made.api.call("GET", f"clusters/{cluster}/monitoring/")["state"] == "ready"
+            yield made
+    finally:
+        kubectl("delete", "namespace", "monitoring", "--ignore-not-found", check=False)
+
+
+@pytest.fixture(scope="module")
+def name(told: Told, kubectl: Kubectl) -> Iterator[str]:
+    """Return the name of a Valkey with its exporter, and of its namespace."""
+    chosen = f"{os.environ.get('ANYWHERE_CLUSTER_PREFIX', 't')}-{secrets.token_hex(3)}"
+    try:
+        done(told.aw, "install", "valkey", chosen, "--cluster", "real", "--set", "metrics.enabled=true")
+        yield chosen
+    finally:
+        kubectl("delete", "namespace", chosen, "--wait=false", "--ignore-not-found", check=False)
+
+
+def test_a_service_shows_its_series(told: Told, name: str) -> None:
+    aw, api = told.aw, told.api
+    service = api.service(name)
 
     def filled() -> dict[str, Any] | None:
         found = api.call("GET", f"services/{service['id']}/metrics/")
@@ -39,6 +69,31 @@ def test_a_service_shows_its_series(aw: CommandLine, api: Api, monitored: str, n
     used = {one["resource"]: one["used"] for one in advice["results"] if one["path"] == "resources"}
     assert (advice["state"], advice["values"]) == ("too_little_history", {})
     assert 0 < used["cpu"] < 1 and 2**20 < used["memory"] < 2**27
+
+
+def test_an_alert_of_a_package_and_its_end_reach_a_webhook_and_a_mailbox(
+    told: Told, kubectl: Kubectl, name: str
+) -> None:
+    def replicate(source: str) -> None:
+        kubectl("-n", name, "exec", f"{name}-0", "-c", "valkey", "--", "sh", "-c", f"{VALKEY_CLI} replicaof {source}")
+
+    def events() -> list[str]:
+        entries = [entry for request in told.hook.requests for entry in json.loads(request.body)["data"]["alerts"]]
+        return [entry["event"] for entry in entries if (entry["service"], entry["code"]) == (name, WITHOUT_PRIMARY)]
+
+    def is_mailed(event: str, title: str) -> bool:
+        texts = [mail.get_body(("plain",)) for mail in list(told.box.mails)]  # a mail may hold several alerts
+        lines = [line for text in texts if text for line in text.get_content().splitlines()]
+        return any(line.startswith(event) and line.endswith(title) for line in lines)
+
+    replicate("127.0.0.1 9")
+    wait_for(lambda: "opened" in events(), "the alert is told", 360)
+    (alert,) = [alert for alert in told.aw.json("alerts") if alert["code"] == WITHOUT_PRIMARY]
+    assert (alert["source"], alert["service"]["name"]) == ("package", name) and alert["next"]
+    wait_for(lambda: is_mailed(alert["severity"].capitalize(), alert["title"]), "by mail too", 60)
+    replicate("no one")
+    wait_for(lambda: "resolved" in events(), "its end is told", 360)
+    wait_for(lambda: is_mailed("Resolved", alert["title"]), "by mail too", 60)
 
 
 def write_watcher(folder: Path, **selectors: str) -> str:
@@ -66,9 +121,9 @@ def write_watcher(folder: Path, **selectors: str) -> str:
 
 
 def test_an_organization_does_not_get_the_series_of_another(
-    aw: CommandLine, api: Api, monitored: str, kubeconfig: str, name: str, tmp_path: Path
+    told: Told, kubeconfig: str, name: str, tmp_path: Path
 ) -> None:
-    Rest(api, name).install("valkey", "", {})
+    aw, api = told.aw, told.api
     theirs = Rest(api, "watcher", organization=name, cluster="theirs")
     api.call("POST", "organizations/", {"name": name, "slug": name})
     api.call("POST", "providers/", {"organization": name, "slug": name, "name": name})
