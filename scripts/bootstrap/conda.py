@@ -16,6 +16,7 @@ def provide_programs(paths: Paths, progress: Progress) -> str | None:
     installer = shutil.which("micromamba") or shutil.which("conda")
     if not installer:
         return f"skipped: some tests fail without {', '.join(missing)}; put these or micromamba on PATH"
+    paths.bin.mkdir(parents=True, exist_ok=True)
     for name in missing:
         prefix = paths.home / "programs" / name
         command = [installer, "create", "-qy", "-p", str(prefix), "--override-channels", "-c", "conda-forge"]
