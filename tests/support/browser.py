@@ -120,6 +120,7 @@ def seat(browser: Browser, address: str, *, state: Any = None, width: int = 1280
     try:
         yield taken
     finally:
+        print(*taken.troubles, sep="\n")
         context.close()
 
 

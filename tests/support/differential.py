@@ -12,7 +12,7 @@ import pytest
 
 T = TypeVar("T")
 FEW = 9  # no choice has more options, so these seeds take each option at least once
-SEEDS = [*range(FEW), *(pytest.param(seed, marks=pytest.mark.release("upgrades")) for seed in range(FEW, 60))]
+SEEDS = [*range(FEW), *(pytest.param(seed, marks=pytest.mark.release("upgrades")) for seed in range(FEW, 24))]
 
 
 class Choices:

@@ -9,11 +9,19 @@ from itertools import groupby
 
 import pytest
 from xdist.scheduler import LoadFileScheduling
+from xdist.workermanage import WorkerController
 
 from tests.support.workers import only_worker
 
-# Each takes a minute or two: if it started last, all other workers would wait for it.
+# Each takes minutes: if it started last, all other workers would wait for it.
 LONGEST = (
+    *(f"tests/cluster/charts/test_{engine}_survives.py" for engine in ("postgresql", "valkey", "object_store")),
+    "tests/cluster/charts/test_valkey_cluster.py",
+    "tests/cluster/path/test_monitoring.py",
+    "tests/browser/test_rollout.py",
+    "tests/browser/test_pages.py",
+    "tests/faults/",
+    "tests/package/",
     "tests/api/test_description.py",
     "tests/anywhere/cli/",
     "tests/charts/test_rendering.py",
@@ -55,6 +63,11 @@ class ByFile(LoadFileScheduling):
 
     def _split_scope(self, nodeid: str) -> str:
         return self._pieces.get(nodeid) or super()._split_scope(nodeid)
+
+    def _reschedule(self, node: WorkerController) -> None:
+        """Hand out the next file as late as possible: a worker starts a test once it knows the one after it."""
+        if not self.workqueue or self._pending_of(self.assigned_work[node]) <= 1:
+            super()._reschedule(node)
 
 
 def pytest_xdist_make_scheduler(config: pytest.Config, log: object) -> LoadFileScheduling:

@@ -22,7 +22,7 @@ from anywhere.launcher.kernel import die_with_parent
 from anywhere.launcher.paths import ROOT
 from anywhere.launcher.ports import is_free
 from tests.support.waiting import PATIENCE, wait_for
-from tests.support.workers import only_worker
+from tests.support.workers import only_worker, own_share
 
 EMAIL, PASSWORD = "owner@example.com", "correct-horse-battery"
 READY = "Anywhere is ready at"
@@ -176,7 +176,9 @@ def _home_after_a_start() -> Path:
 
 def free_ports() -> int:
     """Return a port whose neighbours, which the portal uses too, are free; parallel runs look at different ones."""
-    for port in range(18_000 + os.getpid() % 900 * 10, 28_000, 10):
+    ports = own_share(range(18_000, 28_000, 10))
+    start = os.getpid() % len(ports)
+    for port in (*ports[start:], *ports[:start]):
         if all(is_free(port + distance) for distance in range(5)):
             return port
     raise AssertionError("no free ports")

@@ -17,12 +17,11 @@ from tests.support.http_server import listening
 
 @dataclass
 class Mailbox:
-    """A mail server; if set, `refuses` is the reply that rejects each message. `on_mail` runs before the OK reply."""
+    """A mail server; if set, `refuses` is the reply that rejects each message."""
 
     port: int = 0
     mails: list[EmailMessage] = field(default_factory=list)
     refuses: str = ""
-    on_mail: Callable[[], None] = lambda: None
 
     def last_link(self) -> str:
         """Return the link that has a line of its own in the newest mail."""
@@ -40,7 +39,6 @@ class Mailbox:
         if self.refuses:
             return self.refuses
         self.mails.append(message_from_bytes(envelope.content, policy=policy.default))
-        self.on_mail()
         return "250 OK"
 
 

@@ -1,7 +1,6 @@
 """A real Kafka client outside the cluster: creates topics, writes, reads, and lists the quorum's voters."""
 
 import json
-import random
 import re
 from collections.abc import Iterable
 
@@ -9,6 +8,7 @@ from confluent_kafka import Consumer, KafkaError, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic, PartitionMetadata
 
 from tests.cluster.charts.release import Release, eventually
+from tests.cluster.node_ports import free_node_port
 
 # Writes /tmp/client.properties, which Kafka's tools in a node's pod need to sign in as the application user.
 SIGNED_IN = """
@@ -26,10 +26,7 @@ QUORUM = ". /etc/kafka/settings/admin.sh; kafka metadata-quorum describe --statu
 
 def free_ports(release: Release) -> dict:
     """Return values that expose every node outside the cluster, on three unused node ports."""
-    services = release.api.list_service_for_all_namespaces().items
-    used = {port.node_port for service in services for port in service.spec.ports or []}
-    ports = [first for first in range(30100, 32600, 10) if used.isdisjoint(range(first, first + 3))]
-    return {"external": {"enabled": True, "firstNodePort": random.choice(ports)}}
+    return {"external": {"enabled": True, "firstNodePort": free_node_port(release.api)}}
 
 
 def login(release: Release, **more: object) -> dict:

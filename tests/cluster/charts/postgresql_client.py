@@ -9,6 +9,7 @@ import psycopg2
 import psycopg2.extensions
 
 from tests.cluster.charts.release import Release, eventually, internal
+from tests.cluster.node_ports import free_node_port
 from tests.support.build_sources import MIRROR
 from tests.support.history import released_source
 
@@ -38,9 +39,7 @@ def chart_at(commit: str, folder: Path, name: str = "postgresql") -> Path:
 
 def reachable(release: Release) -> dict:
     """Return values that expose the server outside the cluster on an unused node port."""
-    services = release.api.list_service_for_all_namespaces().items
-    used = {port.node_port for service in services for port in service.spec.ports or []}
-    port = next(number for number in range(30540, 31400) if number not in used)
+    port = free_node_port(release.api)
     return {**CHEAP, "service": {"type": "NodePort", "nodePort": port}, "networkPolicy": {"clients": "anywhere"}}
 
 

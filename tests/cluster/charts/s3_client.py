@@ -7,6 +7,7 @@ import boto3
 from botocore.config import Config
 
 from tests.cluster.charts.release import Release, internal
+from tests.cluster.node_ports import free_node_port
 
 KEYS = ("access-key-id", "secret-access-key")
 STORE = {"resources": {"cpu": "50m"}, "persistence": {"size": "2Gi"}}
@@ -32,9 +33,7 @@ def store(address: str, binding: dict[str, str], attempts: int = 1, seconds: int
 
 def free_port(release: Release) -> dict:
     """Return values that expose the object store on an unused node port."""
-    services = release.api.list_service_for_all_namespaces().items
-    used = {port.node_port for service in services for port in service.spec.ports or []}
-    port = next(number for number in range(31800, 32600) if number not in used)
+    port = free_node_port(release.api)
     return {"service": {"type": "NodePort", "nodePort": port}, "networkPolicy": {"clients": "anywhere"}}
 
 
