@@ -303,14 +303,14 @@ leave() {
   shards=$(($1 / (COPIES + 1)))
   gather "$all"
   in_step "$all"
+  # Servers being removed must not be promoted again.
+  for number in $(seq "$1" $((all - 1))); do ask "$(server "$number")" CONFIG SET cluster-replica-no-failover yes >/dev/null; done
   for number in $(survey "$all" | awk -v stay="$1" '
     $1 < stay && $4 != "-" && !($4 in by) {by[$4] = $1}
     $1 >= stay && $3 > 0 {goes[$2] = 1}
     END {for (id in goes) if (id in by) print by[id]}'); do
     take_over "$(server "$number")"
   done
-  # Servers being removed must not be promoted again.
-  for number in $(seq "$1" $((all - 1))); do ask "$(server "$number")" CONFIG SET cluster-replica-no-failover yes >/dev/null; done
   sleep 2
   # The primaries being removed, plus any surplus ones, highest ordinal first.
   ids=$(survey "$all" | sort -rn | awk -v stay="$1" -v shards="$shards" '
@@ -411,7 +411,10 @@ spread() {
       }
       if (first == me && first != "") print to[me]
     }')
-  [ -z "$number" ] || take_over "$(server "$number")"
+  [ -n "$number" ] || return 0
+  # A manual failover ignores the setting by which leave marks the servers being removed.
+  ask "$(server "$number")" CONFIG GET cluster-replica-no-failover | grep -qx no || return 0
+  take_over "$(server "$number")"
 }
 
 # Sidecar of each server: introduces a new server to all others, and one with a new address to those that knew it.
