@@ -101,7 +101,7 @@ class Ledger:
         wait_for(lambda: len(self.acknowledged) >= goal, lambda: f"more writes, after {self._last_error}", seconds)
 
     def report(self, what: str, read: Iterable[int], seconds_to_healthy: float | None = None) -> Report:
-        """Compare with the numbers read back and return the report, which is also printed when the tests end."""
+        """Compare with the numbers read back and return the report, which is also printed."""
         found = list(read)
         report = Report(
             what=what,

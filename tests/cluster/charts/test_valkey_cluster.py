@@ -8,6 +8,7 @@ import contextlib
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
+from itertools import pairwise
 
 import pytest
 import redis
@@ -38,10 +39,14 @@ def six(release: Callable[[str, str], Release]) -> Release:
 
 @contextlib.contextmanager
 def written(release: Release, what: str, servers: int = 6) -> Iterator[dict]:
-    """Write while the block runs; assert that no acknowledged write is lost and no pause exceeds the goal."""
+    """Write while the block runs; assert that no acknowledged write is lost and no pause exceeds the goal.
+
+    The goal is for primaries to take writes. A shard has one replica, so WAIT fails for as long as a pod restarts.
+    """
     facts: dict = {}
     last = max(numbers(by_cluster(release)), default=0)
-    ledger = Ledger(write=ClusterWriter(release), first=(last // 1_000_000 + 1) * 1_000_000, keyed=True)
+    writer = ClusterWriter(release)
+    ledger = Ledger(write=writer, first=(last // 1_000_000 + 1) * 1_000_000, keyed=True)
     with ledger.running():
         started = time.monotonic()
         yield facts
@@ -50,7 +55,9 @@ def written(release: Release, what: str, servers: int = 6) -> Iterator[dict]:
     found = numbers(by_cluster(release), ledger.first)
     report = ledger.report(f"valkey cluster, {what}", found, facts.get("seconds"))
     assert report.lost == 0
-    assert report.longest_pause <= facts.get("goal", GOAL_PAUSE)
+    pause = max(later - earlier for earlier, later in pairwise(writer.accepted))
+    print(f"longest pause without WAIT: {pause:.1f} s")
+    assert pause <= GOAL_PAUSE
 
 
 def a_primary(release: Release) -> int:
@@ -151,8 +158,7 @@ def test_eight_servers_shrink_to_six(six: Release) -> None:
 
 
 def test_two_servers_that_lost_their_disks_rejoin_in_the_vacant_positions(six: Release) -> None:
-    with written(six, "a primary and another's replica lost their disks") as facts:
-        facts["goal"] = 30  # a shard with an empty replica acknowledges no write until it has resynced
+    with written(six, "a primary and another's replica lost their disks"):
         primaries = sorted(shards(six))
         replica = direct(six, primaries[1]).info("replication")["slave0"]["ip"]
         other = next(number for number, pod in enumerate(six.pods()) if pod.status.pod_ip == replica)

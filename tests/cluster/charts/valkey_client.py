@@ -1,6 +1,7 @@
 """Real clients of Valkey outside the cluster: through the proxy, and by asking the sentinels."""
 
 import socket
+import time
 
 import redis
 from redis.backoff import NoBackoff
@@ -122,17 +123,19 @@ class Writer:
 
 
 class ClusterWriter:
-    """Like Writer, for a cluster-aware client."""
+    """Like Writer, for a cluster-aware client. `accepted` has the times at which a primary took a write."""
 
     def __init__(self, release: Release) -> None:
         self.release = release
         self.store = by_cluster(release)
+        self.accepted: list[float] = []
 
     def __call__(self, number: int) -> None:
         """Return once the key's primary and one of its replicas have the number; raise if they do not confirm it."""
         key = f"ledger:{number}"
         try:
             self.store.set(key, number)
+            self.accepted.append(time.monotonic())
             node = self.store.get_node_from_key(key)
             copies = self.store.get_redis_connection(node).wait(1, 1000)
         except (redis.RedisError, redis.exceptions.RedisClusterException):
