@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from base64 import b64decode
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
@@ -74,15 +75,19 @@ def test_a_job_applies_ten_services_to_two_clusters_twice_and_cannot_reveal(
     files = "-f", str(tmp_path), "--prune"
     assert "10 to install." in job.run("diff", *files, code=6)
     assert "sk-of-the-job" not in job.run("apply", *files, "--wait")
+    installed = revisions()
+    # The second revision of the database adds the login of the app that is bound to it.
+    expected = ["admin.v1", "cache.v1", "orders.v1", "orders.v2", "queue.v1", "web.v1"]
+    assert installed == [f"secret/sh.helm.release.v1.{revision}" for revision in expected]
     assert job.run("diff", *files) == job.run("apply", *files, "--wait") == "10 unchanged.\n"
-    assert (len(revisions()), variable("STRIPE_KEY")) == (5, "sk-of-the-job")
+    assert (revisions(), variable("STRIPE_KEY")) == (installed, "sk-of-the-job")
     place = "--cluster", "real", "--namespace", name
     assert job.json("connect", "orders", *place, "--show", code=4)["error"]["status"] == 403
     exported = "".join(job.run("services", "export", one["name"], *place, "--to", "anywhere") for one in SERVICES)
     assert "5 unchanged." in job.run("diff", "-f", "-", "--name", name, stdin=exported)
 
-    url = variable("DATABASE_URL")
-    query(url, "create table kept as select 42")
+    url = b64decode(kubectl("-n", name, "get", "secret", "orders-binding", "-o", "jsonpath={.data.uri}")).decode()
+    query(variable("DATABASE_URL"), "create table kept as select 42")
     write(tmp_path, "real", SERVICES[3:])
     job.run("apply", *files, "--wait")
     assert len(revisions()) == 2
