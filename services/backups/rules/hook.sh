@@ -9,6 +9,6 @@ options=-e
 if [ "$1" = export ]; then exec >/pipe/stream; else exec </pipe/stream; fi
 "$shell" $options -c "$2"
 status=$?
-[ "$1:$status" != import:0 ] || cat >/dev/null  # what it did not need, such as padding
+[ "$1" != import ] || cat >/dev/null  # also after a failure: a broken pipe would kill restic before it releases its lock
 echo $status >/pipe/status
 exit $status
