@@ -319,6 +319,7 @@ reports:
 credentials: [username, password, bootstrap-servers, security-protocol, sasl-mechanism]
 endpoints:
   - {name: kafka, service: "{fullname}", port: 9092, scope: inside, protocol: tcp, forward: {port: 19092, nodes: replicas}}
+outside: {enabled: external.enabled, tls: tls.enabled}
 snippets:
   - id: python-machine
     title: Python

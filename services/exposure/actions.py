@@ -49,6 +49,8 @@ def request_private(service: Service, user: User) -> Operation:
     def patch(row: Service) -> dict[str, Any]:
         if not selectors.is_outside(row):
             raise errors.NotPublishable(f"{row.name} is not public.")
+        if not selectors.declared(row):
+            raise errors.NotPublishable(f"{row.name} is public by one of its own settings. Turn that off.")
         history = [row.values, *row.revisions.order_by("-number").values_list("values", flat=True)]
         clients = (find(values, "networkPolicy.clients") for values in history)
         before = next((one for one in clients if one != "anywhere"), None)

@@ -26,14 +26,21 @@ def why_not(service: Service) -> str:
     return "" if service.is_running else errors.NOT_RUNNING
 
 
+def _outside_paths(service: Service) -> dict[str, str]:
+    return dict(service_details.definition_with(service, "outside").get("outside") or {})
+
+
 def is_outside(service: Service) -> bool:
-    """Return whether the values of a package with `public` give it a node port or a load balancer."""
+    """Return whether the values of a package with `public` or `outside` give it a node port or a load balancer."""
+    if paths := _outside_paths(service):
+        return bool(find(effective_values.merged_values(service), paths["enabled"]))
     return bool(declared(service)) and find(effective_values.merged_values(service), "service.type") != "ClusterIP"
 
 
 def is_clear_text(service: Service) -> bool:
     """Return whether clients from outside the cluster can connect without TLS."""
-    return is_outside(service) and not find(effective_values.merged_values(service), "tls.required")
+    required = _outside_paths(service).get("tls", "tls.required")
+    return is_outside(service) and not find(effective_values.merged_values(service), required)
 
 
 def describe(service: Service) -> dict[str, Any]:

@@ -46,7 +46,9 @@ def describe(service: Service, user: User | None = None) -> dict[str, Any]:
         "public": {key: known[name] for key in keys if (name := connection.fact_name(key)) in known},
         "credentials": None,
         "snippets": connection.snippets(entries, points, _facts(service), _example(service, user, entries)),
-        "port_forward": connection.port_forward(points, service.namespace),
+        "port_forward": connection.port_forward(
+            points, service.namespace, service.version.definition, merged_values(service)
+        ),
         "domain": _domain(service, points),
         "is_found": bool(binding.get("access")) and not binding.get("is_corrected"),
     }

@@ -194,6 +194,22 @@ def test_a_report_runs_in_the_container_that_it_names(team):
         assert (team.client.get(f"/api/v1/services/{db.pk}/reports/sessions/").status_code == 200) is works
 
 
+@pytest.mark.parametrize(
+    ("is_open", "has_tls", "is_clear_text"), [(True, False, True), (True, True, False), (False, False, False)]
+)
+def test_a_service_that_a_value_of_its_own_opens_is_named_too(team, is_open, has_tls, is_clear_text):
+    db = team.world.installed("db")
+    del db.version.definition["public"]
+    db.version.definition["outside"] = {"enabled": "external.enabled", "tls": "tls.enabled"}
+    db.version.save()
+    db.values = {"external": {"enabled": is_open}, "tls": {"enabled": has_tls}}
+    db.save()
+    path = f"/api/v1/services/{db.pk}/public/"
+    shown = team.client.get(path).json()
+    assert (shown["is_offered"], shown["is_public"], shown["is_clear_text"]) == (False, is_open, is_clear_text)
+    assert team.client.delete(path).json()["code"] == "public.not_possible"
+
+
 def test_a_public_service_in_clear_text_is_named_and_a_missing_load_balancer_too(team):
     db = team.world.installed("db", values={"service": {"type": "NodePort"}})
     path = f"/api/v1/services/{db.pk}/public/"

@@ -17,7 +17,7 @@ import typer
 from rich.text import Text
 
 from anywhere.cli.arguments import ANY
-from anywhere.cli.connecting.public import CLEAR_TEXT
+from anywhere.cli.connecting.public import clear_text_warning
 from anywhere.cli.lib import errors, output
 from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.completion import Namespace, ServiceName
@@ -94,8 +94,8 @@ def _describe(client: Client, service: dict[str, Any], answer: dict[str, Any], s
         shown = f"run `anywhere connect {service['name']}{output.here()} --authority`" if key == AUTHORITY else value
         output.out.print(Text(f"{key}: {shown}"), soft_wrap=True)
     is_outside = any(point["scope"] == "outside" and not point["url"] for point in answer["endpoints"])
-    if is_outside and client.get(f"services/{service['id']}/public/")["is_clear_text"]:
-        output.err.print(Text(CLEAR_TEXT.format(service["name"])), soft_wrap=True)
+    if is_outside and (access := client.get(f"services/{service['id']}/public/"))["is_clear_text"]:
+        output.err.print(Text(clear_text_warning(service["name"], access)), soft_wrap=True)
     if answer["credential_keys"] and not show:
         output.out.print("Credentials: run again with --show.")
     if answer.get("is_found") and not answer["credential_keys"]:

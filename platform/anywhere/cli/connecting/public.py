@@ -11,9 +11,11 @@ from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout, Wait
 
-CLEAR_TEXT = (
-    "Warning: It is public and admits clients without TLS. Fix that: anywhere services public {} --allow ADDRESS"
-)
+
+def clear_text_warning(name: str, access: dict[str, Any]) -> str:
+    """Return the warning for a service that admits clients from outside without TLS."""
+    fix = f"anywhere services public {name} --allow ADDRESS" if access["is_offered"] else "turn TLS on in its values."
+    return f"Warning: It is public and admits clients without TLS. Fix that: {fix}"
 
 
 def public(
@@ -49,7 +51,7 @@ def _sentences(name: str, found: dict[str, Any]) -> str:
     if found["uri"]:
         lines += [found["uri"], f"Its authority: anywhere connect {name}{output.here()} --authority >ca.crt"]
     if found["is_clear_text"]:
-        lines.append(CLEAR_TEXT.format(name))
-    elif not found["uri"]:
+        lines.append(clear_text_warning(name, found))
+    elif found["is_offered"] and not found["uri"]:
         lines.append("Its certificate lacks the public address. Run this command again with --allow.")
     return "\n".join(lines)

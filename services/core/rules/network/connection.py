@@ -13,6 +13,7 @@ from typing import Any
 from anywhere.kubernetes.objects import is_condition_true
 from anywhere.lib.addresses import host_in_url
 from catalog.rules import config_files
+from catalog.rules.values import find
 from services.core.rules.network import gateways
 
 Object = Mapping[str, Any]
@@ -300,10 +301,19 @@ def _literal(value: Any, language: str | None) -> str:
     return shlex.quote(json.dumps(value)) if language == "shell" else json.dumps(value)
 
 
-def port_forward(points: Sequence[Mapping[str, Any]], namespace: str) -> str:
+def port_forward(
+    points: Sequence[Mapping[str, Any]], namespace: str, definition: Mapping[str, Any], values: Mapping[str, Any]
+) -> str:
     """Return the kubectl command that forwards the first internal endpoint to localhost; "" when there is none."""
     inside = next((p for p in points if p.get("scope") == "inside" and p.get("service")), None)
     if inside is None:
         return ""
+    forwards = {entry["name"]: entry.get("forward") for entry in definition.get("endpoints") or []}
+    if forward := forwards.get(inside.get("name")):  # the Service's port would send a client to addresses inside
+        port, nodes = int(forward["port"]), int(find(values, forward["nodes"], 1) or 0)
+        return " &\n".join(
+            f"kubectl --namespace {namespace} port-forward pod/{inside['service']}-{node} {port + node}:{port}"
+            for node in range(nodes)
+        )
     local = inside["port"] + 8000 if inside["port"] < 1024 else inside["port"]  # only root may listen on those
     return f"kubectl --namespace {namespace} port-forward service/{inside['service']} {local}:{inside['port']}"

@@ -112,11 +112,13 @@ export function PublicCard({ access }: Props): ReactElement {
 /** For a service with an address outside its cluster. */
 export function ClearTextNote(): ReactElement | null {
   const { service, org } = useService()
-  if (!useQuery(publicAccessQuery(service.id)).data?.is_clear_text) return null
+  const access = useQuery(publicAccessQuery(service.id)).data
+  if (!access?.is_clear_text) return null
+  const page = access.is_offered ? 'networking' : 'configuration'
   return (
     <section className="note v-degraded">
       <p className="grow">{CLEAR_TEXT}</p>
-      <ButtonLink small to="/o/$org/services/$id/settings/networking" params={{ org, id: service.id }}>
+      <ButtonLink small to={`/o/$org/services/$id/settings/${page}`} params={{ org, id: service.id }}>
         Require TLS
       </ButtonLink>
     </section>

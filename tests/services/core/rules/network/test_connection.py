@@ -114,9 +114,20 @@ def test_the_binding_secret_and_port_forward():
     assert connection.binding_secret(DEFINITION, "db") == "db-binding"
     assert connection.binding_secret({}, "db") is None
     points = connection.endpoints(DEFINITION, [service("db")], "db", "n")
-    assert connection.port_forward(points, "n") == "kubectl --namespace n port-forward service/db 5432:5432"
-    assert connection.port_forward([{"scope": "inside", "service": "web", "port": 80}], "n").endswith("web 8080:80")
-    assert connection.port_forward([], "n") == ""
+    assert connection.port_forward(points, "n", {}, {}) == "kubectl --namespace n port-forward service/db 5432:5432"
+    assert connection.port_forward([{"scope": "inside", "service": "web", "port": 80}], "n", {}, {}).endswith(
+        "web 8080:80"
+    )
+    assert connection.port_forward([], "n", {}, {}) == ""
+
+
+def test_a_server_that_redirects_its_clients_is_forwarded_pod_by_pod():
+    points = [{"name": "kafka", "scope": "inside", "service": "events", "port": 9092}]
+    definition = {"endpoints": [{"name": "kafka", "forward": {"port": 19092, "nodes": "replicas"}}]}
+    assert connection.port_forward(points, "n", definition, {"replicas": 2}).splitlines() == [
+        "kubectl --namespace n port-forward pod/events-0 19092:19092 &",
+        "kubectl --namespace n port-forward pod/events-1 19093:19092",
+    ]
 
 
 def test_node_ports_answer_at_a_ready_nodes_address():
