@@ -33206,6 +33206,16 @@ components:
           type: boolean
           description: A server started on it and answered. Else a drill has only
             read it.
+        warnings:
+          type: array
+          items:
+            type: string
+          description: What its export lacks.
+        holds:
+          type: object
+          additionalProperties:
+            type: integer
+          description: The least that a drill has to count, by unit.
       required:
       - bytes
       - counted

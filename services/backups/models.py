@@ -126,6 +126,8 @@ class VolumeBackup(Row):
     counted = models.CharField(max_length=80, blank=True)  # "510 000 keys"
     problem = models.CharField(max_length=600, blank=True)
     is_verified = models.BooleanField(default=False, db_default=False)  # a server has started on it, and answered
+    warnings = models.JSONField(default=list, db_default=[], blank=True)  # of its export
+    holds = models.JSONField(default=dict, db_default={}, blank=True)  # rules.reports.holds
     # Of an archive: when its log was last seen to be whole since this backup, and whether it breaks off after that.
     log_until = models.DateTimeField(null=True, blank=True)
     has_gap = models.BooleanField(default=False, db_default=False)

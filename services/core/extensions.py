@@ -138,6 +138,8 @@ AFTER_SETTLE: Point[Callable[[Run, Gateways, Service, list[Object]], None]] = Po
     "services.projects.operations.detaching.detach",
     "services.projects.operations.scrubbing.mark_scrubbed",
 )
+# Names a problem that a service's probe cannot see, or returns "". The service is degraded while it has one.
+KNOWN_PROBLEMS: Point[Callable[[Service], str]] = Point("services.backups.operations.methods.export.missing_import")
 
 # An uninstall
 

@@ -11824,6 +11824,12 @@ export interface components {
             problem: string;
             /** @description A server started on it and answered. Else a drill has only read it. */
             is_verified?: boolean;
+            /** @description What its export lacks. */
+            warnings?: string[];
+            /** @description The least that a drill has to count, by unit. */
+            holds?: {
+                [key: string]: number;
+            };
         };
         /** @description Whether a service's volumes are backed up. */
         VolumeBackupStatus: {

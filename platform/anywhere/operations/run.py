@@ -272,6 +272,18 @@ class Run:
         """Append a log event to the operation; with `defer` it is written together with the next one."""
         self._append("log", message=message, level=level, step=step, defer=defer)
 
+    def warn(self, step: str, messages: Sequence[str]) -> None:
+        """Show warnings beside a step, and add each once to the log and to `warnings` of the result."""
+        if not messages:
+            return
+        known = self.checkpoint.get("warnings", [])
+        new = [text for text in dict.fromkeys(redact.data(list(messages), self.secrets)) if text not in known]
+        for text in new:
+            self.log(text, level="warning", step=step)
+        self.save_checkpoint(warnings=[*known, *new])
+        more = f" The log has {len(messages) - 1} more." if len(messages) > 1 else ""
+        self.detail(step, f"Warning: {redact.text(messages[0], self.secrets, 450)}{more}")
+
     def show_workloads(self, rows: Sequence[Mapping[str, Any]]) -> None:
         """Publish the progress of each workload; write nothing when nothing changed."""
         shown = redact.data([dict(row) for row in rows], self.secrets)
@@ -363,6 +375,8 @@ class Run:
             "steps": self.steps,
             "error": redact.data(dict(error), self.secrets) if error else None,
         }
+        if warnings := self.checkpoint.get("warnings"):
+            self.result = {**(self.result or {}), "warnings": warnings}
         if self.result is not None:
             fields["result"] = redact.data(self.result, self.secrets)
         self._append("done", data={"state": state.value, "error": fields["error"]}, also=fields, durable=True)

@@ -138,6 +138,10 @@ class VolumeBackupOut(Out):
     is_verified = serializers.BooleanField(
         required=False, help_text="A server started on it and answered. Else a drill has only read it."
     )
+    warnings = serializers.ListField(child=serializers.CharField(), required=False, help_text="What its export lacks.")
+    holds = serializers.DictField(
+        child=serializers.IntegerField(), required=False, help_text="The least that a drill has to count, by unit."
+    )
 
 
 class RestoreWindowOut(Out):

@@ -6,6 +6,7 @@ for whose scratch service the cluster has no room.
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from functools import partial
 
 from django.db.models import QuerySet
@@ -73,7 +74,7 @@ def _in_scratch_service(run: Run, service: Service) -> None:
             run.save_checkpoint(counted={}, refusal=problem)
             return
     with run.step(COUNT):
-        counted, problem = _count(run, service)
+        counted, problem = _count(run, service, backups)
         names = _record(run, backups, counted, problem, is_verified=not problem)
         if problem:
             raise failures.drill_failed(dict.fromkeys(names, problem))
@@ -92,7 +93,7 @@ def _is_refused(install: Operation) -> bool:
     return not has_passed or (install.error or {}).get("code", "").startswith(NO_ROOM)
 
 
-def _count(run: Run, service: Service) -> tuple[str, str]:
+def _count(run: Run, service: Service, backups: Iterable[VolumeBackup]) -> tuple[str, str]:
     """Return what a client of the scratch service counts, or why it cannot."""
     scratch = scratch_services.named(run.operation, scratch_services.name_of(run.operation))
     declared = scratch_services.declared(service)
@@ -108,11 +109,13 @@ def _count(run: Run, service: Service) -> tuple[str, str]:
         pod = partial(hooks.count_pod, hooks=commands, client=client)
         ref = job_runs.start(run, gateways.kubernetes, repository, meta, pod, scratch)
         return _counted(
-            job_runs.finish(run, gateways.kubernetes, {repository: ref}, COUNT)[repository], commands["unit"]
+            job_runs.finish(run, gateways.kubernetes, {repository: ref}, COUNT)[repository], commands["unit"], backups
         )
 
 
-def _counted(outcome: job_runs.JobOutcome, unit: str) -> tuple[str, str]:
+def _counted(outcome: job_runs.JobOutcome, unit: str, backups: Iterable[VolumeBackup]) -> tuple[str, str]:
+    if problem := reports.shortfall(outcome.lines, unit, sum(backup.holds.get(unit, 0) for backup in backups)):
+        return "", problem
     counted = reports.counted(outcome.lines, unit)
     return counted, outcome.problem or ("" if counted else NO_NUMBER)
 
@@ -145,7 +148,7 @@ def _read(run: Run) -> dict[str, str]:
                 job_runs.stop_drills(gateways.kubernetes, repository, but=meta["name"])
                 ref = job_runs.start(run, gateways.kubernetes, repository, meta, reader[0])
                 outcome = job_runs.finish(run, gateways.kubernetes, {repository: ref}, COUNT)[repository]
-                counted, problem = _counted(outcome, reader[1])
+                counted, problem = _counted(outcome, reader[1], [backup])
             _record(run, VolumeBackup.objects.filter(pk=backup.pk), counted, problem)
             counts[repository.volume] = counted
             problems |= {repository.volume: problem} if problem else {}

@@ -4,19 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from uuid import UUID, uuid5
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.errors import NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
-from anywhere.kubernetes.objects import condition, is_condition_true, name_of, number_at, text_at
+from anywhere.kubernetes.objects import condition, is_condition_true, mappings_at, name_of, number_at, text_at
 from anywhere.lib import redact
 from anywhere.operations.models import ACTIVE, Operation
 from anywhere.operations.run import Run
 from services.backups import selectors
 from services.backups.models import PendingRestore, VolumeRepository
-from services.backups.rules import jobs, reports
+from services.backups.rules import hooks, jobs, reports
 from services.core.models import Service
 from services.core.operations import cluster_jobs
 
@@ -29,6 +29,8 @@ class JobOutcome:
 
     lines: list[str]
     problem: str = ""
+    warnings: list[str] = field(default_factory=list)  # of its hook
+    holds: dict[str, int] = field(default_factory=dict)  # see reports.holds
 
 
 def metadata(repository: VolumeRepository, namespace: str, purpose: str, key: UUID) -> Object:
@@ -114,7 +116,9 @@ def finish(
         # Not left to the garbage collector: after a restore, it holds the key to another service's backups.
         kubernetes.delete(Ref.named("Secret", ref.name, ref.namespace))
     run.detail(step, "")
-    return {repository: JobOutcome(**outcomes[ref.name]) for repository, ref in started.items()}
+    finished = {repository: JobOutcome(**outcomes[ref.name]) for repository, ref in started.items()}
+    run.warn(step, [warning for result in finished.values() for warning in result.warnings])
+    return finished
 
 
 def outcome(kubernetes: KubernetesGateway, repository: VolumeRepository, job: Object) -> JobOutcome | None:
@@ -130,10 +134,16 @@ def _outcome(kubernetes: KubernetesGateway, repository: VolumeRepository, job: O
             name for name, state in cluster_jobs.states(pod).items() if number_at(state, "terminated", "exitCode")
         )
         lines = cluster_jobs.log(kubernetes, pod, next(failed, pod["spec"]["containers"][0]["name"]), LOG_LINES)
-    if not is_condition_true(job, "Failed"):
+    has_failed = is_condition_true(job, "Failed")
+    has_hook = any(container["name"] == hooks.CONTAINER for container in mappings_at(pod, "spec", "containers"))
+    if not has_failed and not has_hook:
         return JobOutcome(lines)
     environment = selectors.environment(repository)
     secrets = {environment.get(key, "") for key in ("RESTIC_PASSWORD", "AWS_SECRET_ACCESS_KEY")}
     secrets |= repository.service.secret_texts | redact.secrets_in(environment.get("https_proxy", ""))
+    if not has_failed:
+        said = cluster_jobs.log(kubernetes, pod, hooks.CONTAINER, LOG_LINES)
+        warnings = [redact.text(warning, secrets, 2000) for warning in reports.warnings(said)]
+        return JobOutcome(reports.without_remarks(lines), warnings=warnings, holds=reports.holds(said))
     cause = reports.cause([redact.text(line, secrets) for line in lines])
     return JobOutcome([], cause or text_at(condition(job, "Failed"), "message")[:500] or "Its job failed.")

@@ -126,6 +126,9 @@ def record(repository: VolumeRepository, outcome: job_runs.JobOutcome, at: datet
             for one in listed
         ]
         VolumeBackup.objects.bulk_create(rows, ignore_conflicts=True)
+        if outcome.warnings or outcome.holds:
+            stored = repository.backups.filter(snapshot=reports.stored(outcome.lines))
+            stored.update(warnings=outcome.warnings, holds=outcome.holds)
 
 
 def turn_on_for_new_services() -> None:

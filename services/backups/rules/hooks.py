@@ -13,6 +13,7 @@ from services.backups.rules.jobs import Mount, Object
 
 Hooks = Mapping[str, str]  # `hooks` of a package's `volumeBackups`
 EXPORT = "Export"  # stands where the name of a volume would; no claim has a capital letter
+CONTAINER = "service"  # of a job, in which the hook runs
 SCRIPT = files("services.backups.rules").joinpath("hook.sh").read_text()
 COUNT_BYTES = {"count": "wc -c", "unit": "bytes", "image": jobs.IMAGE}
 NO_CLIENT = "The hooks cannot run: no pod that has their container is behind one of its Services."
@@ -120,7 +121,7 @@ def _container(hooks: Hooks, client: HookClient, hook: Sequence[str]) -> Object:
     image = hooks.get("image", client.mount["image"])
     own = [{"name": "HOME", "value": "/tmp"}, {"name": "SCRIPT", "value": _verbatim(hooks.get("text", ""))}]  # noqa: S108
     return {
-        **jobs.container_of("service", image, ["sh", "-c", *map(_verbatim, (SCRIPT, "hook.sh", *hook))], client.mount),
+        **jobs.container_of(CONTAINER, image, ["sh", "-c", *map(_verbatim, (SCRIPT, "hook.sh", *hook))], client.mount),
         "volumeMounts": _PIPE,
         **client.container,
         "env": list({one["name"]: one for one in (*client.container.get("env", ()), *own)}.values()),

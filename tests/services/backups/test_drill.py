@@ -68,6 +68,12 @@ def test_a_restore_that_fails_fails_the_drill_and_the_sweep_deletes_its_service(
     assert what_is_left(world) == ([], 1)
 
 
+def test_a_scratch_service_with_less_than_the_backup_holds_fails_the_drill(world, service):
+    service.backup_repositories.get().backups.update(holds={"keys": 510_001})
+    assert finish(actions.request_drill(service, world.owner)).error["code"] == "backup.drill_failed"
+    assert "It counted 510 000 keys, but the backup holds at least 510 001 keys." in problems()[0]
+
+
 def test_the_service_of_a_running_drill_stays_and_that_of_a_cancelled_one_goes(world, service):
     drill = actions.request_drill(service, world.owner)
     assert (work(drill), work(drill.children.get())) == ("waiting", "succeeded")

@@ -90,6 +90,47 @@ def test_an_import_goes_to_the_new_service_and_is_retried_with_corrected_hooks(w
     assert not PendingRestore.objects.exists()
 
 
+def test_a_failed_import_is_a_problem_of_the_service_until_a_retry_succeeds(world, exported):
+    world.cell.exit_code = 1
+    run(world, exported, "restore/", {"name": "copy", "namespace": "copy"})
+    world.cell.exit_code, copy = 0, Service.objects.filter(name="copy")
+    assert (copy.get().probe_verdict, "not fully imported" in copy.get().probe_reason) == ("degraded", True)
+    assert work(world.change(copy.get(), values={"replicas": 1})) == "succeeded"
+    assert copy.get().probe_verdict == "degraded"
+    assert work(service_requests.request_retry(copy.get(), world.owner)) == "succeeded"
+    assert copy.get().probe_verdict == ""
+
+
+def test_warnings_are_in_the_result_and_stay_with_their_backup(world, exported):
+    later = f"snapshot {'d' * 64} 2026-01-04T03:00:00Z 30"
+    world.cell.output += [later, f"stored {EXPORTED}", "Warning: A table is locked.", "No warning."]
+    backup = run(world, exported)
+    assert backup.result == {"warnings": ["A table is locked."]}
+    assert backup.steps[-1]["detail"] == "Warning: A table is locked."
+    assert [row["warnings"] for row in listed(world, exported)["results"][:2]] == [[], ["A table is locked."]]
+
+    world.cell.output = ["Warning: eve is left out."]
+    restore = run(world, exported, "restore/", {"name": "copy", "namespace": "copy", "at": "2026-01-03T12:00:00Z"})
+    assert (restore.result["revision"], restore.result["warnings"]) == (1, ["eve is left out.", "A table is locked."])
+    assert restore.events.filter(level="warning", step="import").count() == 2
+
+
+def test_a_warning_shows_no_secret(world, exported):
+    world.cell.output += [f"stored {EXPORTED}", "Warning: s3-secret-1 is short."]
+    shown = str([run(world, exported).result, listed(world, exported)])
+    assert "is short" in shown and "s3-secret-1" not in shown
+
+
+@pytest.mark.parametrize(
+    ("holds", "state"), [("31 bytes", "failed"), ("30 bytes", "succeeded"), ("31 rows", "succeeded")]
+)
+def test_a_drill_has_to_count_what_the_export_said_it_holds(world, exported, holds, state):
+    world.cell.output += [f"stored {EXPORTED}", f"Holds at least: {holds}"]
+    run(world, exported)
+    world.cell.output = ["30", "Holds at least: 30 bytes"]
+    assert run(world, exported, "drill/").state == state
+
+
 def test_an_import_overwrites_no_kept_volume(world, exported):
     assert work(service_requests.request_uninstall(exported, world.owner, delete_data=False, confirm="")) == "succeeded"
     jobs = len(world.cell.jobs)

@@ -103,6 +103,9 @@ def list_backups(
             for b in listed["results"]
         ]
         output.table(("TAKEN", "VOLUME", "SIZE", "DRILL"), rows, f"{service['name']} has no backups.")
+        for backup in listed["results"]:
+            for warning in backup.get("warnings", ()):
+                output.err.print(Text(f"Warning: {times.local(backup['taken_at'], MOMENT)}: {warning}", "yellow"))
     if service["cluster"]["is_practice"]:
         output.out.print(SIMULATED)
     return output.out.print(Text(note)) if note else None

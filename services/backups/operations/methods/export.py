@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from functools import partial
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.gateway import Object
+from anywhere.lib.errors import AppError
+from anywhere.operations.errors import Cancelled
 from anywhere.operations.run import Run
 from services.backups import errors, selectors
 from services.backups.models import PendingRestore, RepositoryMethod, VolumeBackup
@@ -14,11 +17,14 @@ from services.backups.operations import failures, job_runs
 from services.backups.operations.methods.protocol import BackupSource, BackupSources, PodOf
 from services.backups.rules import hooks, jobs
 from services.core.models import Service
+from services.core.operations.probing import problems
 from services.core.operations.release import live_objects
 from services.core.operations.release.live_objects import LiveObjects
+from services.core.rules.observing.probes import ProbeResult, ProbeState
 
 STEP = "import"
 LOGGED_LINES = 10
+NOT_IMPORTED = "Its backup is not fully imported. A retry imports it again, over newer data."
 
 
 def sources(service: Service, manifest: Sequence[Object], live: LiveObjects, earlier: BackupSources) -> BackupSources:
@@ -48,11 +54,10 @@ def import_export(run: Run, gateways: Gateways, service: Service, manifest: Sequ
     if restore is None or hooks.EXPORT not in restore.snapshots:
         return
     if run.operation.kind not in ("install", "retry"):
-        run.log("Its backup is not fully imported. A retry imports it again, over newer data.", level="warning")
-        return
+        return  # the probe warns
     run.insert_steps([(STEP, "Import the backup")], before="probe")
     run.extend_deadline(jobs.JOB_SECONDS, STEP)
-    with run.step(STEP):
+    with _degraded_on_failure(run, service), run.step(STEP):
         kubernetes, commands = gateways.kubernetes, selectors.hooks_of(service)
         if restore.source is None:
             raise failures.import_failed(failures.NO_RECORD)
@@ -72,3 +77,22 @@ def import_export(run: Run, gateways: Gateways, service: Service, manifest: Sequ
             restore.delete()
         for line in outcome.lines[-LOGGED_LINES:]:
             run.log(line[:400], step=STEP)
+        for backup in repository.backups.filter(snapshot=restore.snapshots[hooks.EXPORT]):
+            run.warn(STEP, [*backup.warnings, *outcome.warnings])
+
+
+def missing_import(service: Service) -> str:
+    """Return the problem of a service that runs without all of the export that it is restored from; else ""."""
+    is_pending = PendingRestore.objects.filter(service=service, snapshots__has_key=hooks.EXPORT).exists()
+    return NOT_IMPORTED if is_pending else ""
+
+
+@contextmanager
+def _degraded_on_failure(run: Run, service: Service) -> Iterator[None]:
+    """Save what the probe would have found, which an operation that ends here does not reach."""
+    try:
+        yield
+    except (AppError, Cancelled):
+        with run.fenced():
+            problems.save(service, ProbeResult(ProbeState.WARNING, NOT_IMPORTED))
+        raise

@@ -18,6 +18,7 @@ from anywhere.kubernetes.health.workloads import counts
 from anywhere.kubernetes.objects import kind_of, mapping_at, name_of
 from anywhere.lib import redact
 from catalog.rules.definition import is_job
+from services.core import extensions
 from services.core.models import Service
 from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release import binding
@@ -47,6 +48,9 @@ def ask(gateways: Gateways, service: Service, values: Mapping[str, Any], found: 
         result = ProbeResult(ProbeState.UNKNOWN, message, is_final=True)
     if entry and result.state == ProbeState.FAILED and not entry.get("required", True):
         result = replace(result, state=ProbeState.WARNING)
+    for find_problem in extensions.KNOWN_PROBLEMS:
+        if not result.verdict and (problem := find_problem(service)):
+            result = ProbeResult(ProbeState.WARNING, problem, is_final=True)
     return replace(result, message=redact.text(result.message, service.secret_texts, 480))
 
 

@@ -153,3 +153,9 @@ test('hooks are edited', async () => {
   await user.click(screen.getByRole('button', { name: 'Save' }))
   await waitFor(() => expect(saved[0]?.body).toEqual({ export_command: 'dump', import_command: 'load $HOST' }))
 })
+
+test('a backup shows the warnings of its export', async () => {
+  given('on', [{ ...row('Export', '2026-11-21T03:00:40Z'), warnings: ['50 records are left out.'] }])
+  renderAt(address)
+  await screen.findByText('50 records are left out.')
+})

@@ -54,6 +54,11 @@ function Rows({ rows, isContinuous }: { rows: VolumeBackups['results']; isContin
             <tr key={row.snapshot}>
               <td>
                 <Instant at={row.taken_at} />
+                {row.warnings?.map((warning) => (
+                  <small key={warning} className="block-line break">
+                    <b>Warning:</b> {warning}
+                  </small>
+                ))}
               </td>
               {!isContinuous && (
                 <td data-l="Volume" className="break">
