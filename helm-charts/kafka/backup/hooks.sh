@@ -18,7 +18,8 @@ fi
 {
   if [ -e /etc/kafka/tls/tls.crt ]; then
     protocol=SASL_SSL
-    printf '%s\n' ssl.truststore.type=PEM ssl.truststore.location=/etc/kafka/tls/tls.crt ssl.endpoint.identification.algorithm=
+    awk 1 /etc/kafka/tls/*.crt >/tmp/run/trusted.pem
+    printf '%s\n' ssl.truststore.type=PEM ssl.truststore.location=/tmp/run/trusted.pem ssl.endpoint.identification.algorithm=
   fi
   printf '%s\n' security.protocol=$protocol sasl.mechanism=$mechanism \
     "sasl.jaas.config=org.apache.kafka.common.security.$module required username=\"$APP_USER\" password=\"$(cat /etc/kafka/auth/password)\";"
@@ -27,7 +28,7 @@ fi
 # Prints NAME PARTITIONS REPLICAS for each topic.
 topics() {
   kafka topics --describe --exclude-internal |
-    sed -nE 's/^Topic: ([^\t]+)\t.*PartitionCount: ([0-9]+)\tReplicationFactor: ([0-9]+).*/\1\t\2\t\3/p'
+    sed -nE '/^Topic: __anywhere_probe\t/d; s/^Topic: ([^\t]+)\t.*PartitionCount: ([0-9]+)\tReplicationFactor: ([0-9]+).*/\1\t\2\t\3/p'
 }
 users() { kafka configs --describe --entity-type users | sed -nE "s/^SCRAM credential configs for user-principal '(.*)' are .*/\1/p"; }
 
@@ -48,7 +49,11 @@ if [ "$1" = export ]; then
     elif [[ $line =~ principal=(.*),\ host=(.*),\ operation=([A-Z_]+),\ permissionType=([A-Z]+) ]]; then
       printf 'acl\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n' "${resource[@]}" "${BASH_REMATCH[@]:1:2}" "${BASH_REMATCH[4],,}" "${BASH_REMATCH[3]}"
     fi
-  done | sed -E '/^acl\tTOPIC\t\*\tLITERAL\tUser:\*\t\*\tdeny\tWRITE$/d' | sort  # without the fence of a promotion
+  done | sed -E '/^acl\tTOPIC\t\*\tLITERAL\tUser:\*\t\*\tdeny\tWRITE$/d' | sort >/tmp/run/acls  # without the fence of a promotion
+  # Only those made by hand. A restored service declares the others, or has revoked them: see declare.sh.
+  awk -F '\t' '$5 == "User:anywhere.declared" {declared[$3]; next}
+       NR > FNR {entry = $0; gsub(/\t/, "/", entry); if (!(entry in declared)) print}' /tmp/run/acls /tmp/run/acls
+  say "Holds at least: $(wc -l </tmp/run/topics) topics"
   exit
 fi
 
@@ -70,7 +75,7 @@ while IFS=$'\t' read -ra fields <&3; do
         printf '%s\n' "${fields[@]:4}" >/tmp/run/settings
         kafka configs --alter --entity-type topics --entity-name "$name" --add-config-file /tmp/run/settings >/dev/null
       fi ;;
-    offset | records) break ;;
+    offset | records) say "Warning: The backup has records, which are not restored while backup.records is off."; break ;;
     user) grep -qxF -- "$name" <<<"$known" || missing+=("$name") ;;
     acl) operations[$(printf '%s\t' "${fields[@]:1:6}")]+=" --operation ${fields[7]//_/}" ;;
   esac
@@ -86,5 +91,5 @@ for acl in "${!operations[@]}"; do
   kafka acls --add "${resource[@]}" --resource-pattern-type "$pattern" "--$permission-principal" "$principal" "--$permission-host" "$host" \
     ${operations[$acl]} >/dev/null
 done
-[ ${#missing[@]} = 0 ] || echo "Kafka does not give out passwords. Set them again for these users, whose ACLs are restored: ${missing[*]}"
+[ ${#missing[@]} = 0 ] || say "Warning: Kafka gives out no passwords, so create these users again: ${missing[*]}."
 echo "Topics, users and ACLs are restored. The topics have no records."
