@@ -40,7 +40,7 @@ properties:
   users:
     type: array
     title: Additional users
-    description: "Each has its own Secret, NAME-binding-USER, and authenticates with SCRAM-SHA-512."
+    description: "Each has its own Secret, NAME-binding-USER, and authenticates with SCRAM-SHA-512. What you remove here is revoked."
     examples: [[{name: reader, topics: ["orders*"], may: [read], groups: [billing]}]]
     maxItems: 50
     items:
@@ -62,6 +62,10 @@ properties:
         groups:
           type: array
           title: Consumer groups
+          items: {type: string, pattern: "^[A-Za-z0-9._-]{1,200}[*]?$|^[*]$", words: "a name, or a prefix followed by *, such as orders-*"}
+        transactions:
+          type: array
+          title: Transactional IDs
           items: {type: string, pattern: "^[A-Za-z0-9._-]{1,200}[*]?$|^[*]$", words: "a name, or a prefix followed by *, such as orders-*"}
     form: {group: Security, widget: code, level: advanced}
   tls:
@@ -106,7 +110,7 @@ properties:
       declared:
         type: array
         title: Topics
-        description: Created if missing; partitions are added and settings are kept as declared here. No topic is deleted.
+        description: Created if missing; partitions are added and settings are kept as declared here. A removed setting returns to its default. No topic is deleted.
         examples: [[{name: orders, partitions: 6, settings: {retention.ms: 604800000}}]]
         maxItems: 200
         items:
@@ -119,8 +123,8 @@ properties:
             settings:
               type: object
               title: Settings
-              propertyNames: {pattern: "^[a-z][a-z.]*$", words: "the name of a setting, such as retention.ms"}
-              additionalProperties: {type: [string, number, boolean], pattern: "^[^\\s,]*$", words: "a value without spaces and commas"}
+              propertyNames: {pattern: "^[a-z][a-z0-9.]*$", words: "the name of a setting, such as retention.ms"}
+              additionalProperties: {type: [string, number, boolean], pattern: "^[^\\s\\\\]*$", words: "a value without spaces and backslashes"}
         form: {group: Basics, widget: code, level: advanced}
       autoCreate:
         type: boolean

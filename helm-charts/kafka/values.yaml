@@ -21,7 +21,7 @@ auth:
   password: ""                 # empty: generated, and kept when the release is uninstalled
   internalPassword: ""         # between the brokers; empty: generated and kept
   seed: ""                     # for rendering without cluster access: unset secrets are derived from it, the same on every render
-users: []                      # additional users: - {name: shop, topics: [orders], may: [read, write], groups: [shop]}
+users: []                      # additional users: - {name: shop, topics: [orders], may: [read, write], groups: [shop], transactions: [shop-*]}
 tls:
   enabled: false               # encrypts client traffic; inter-broker traffic is unchanged
   secret: ""                   # with tls.crt and tls.key (PEM, PKCS#8), as cert-manager creates it

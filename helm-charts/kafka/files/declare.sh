@@ -1,9 +1,16 @@
 #!/bin/bash
-# Applies what is declared: users with their passwords and ACLs, topics with their settings. Idempotent; removes nothing.
-# Each line of DECLARATIONS is one of:
-#   cluster-wide NAME VALUE | owner USER | user NAME SECRET | allow USER topic|group NAME OPERATIONS | topic NAME PARTITIONS REPLICAS | setting TOPIC NAME=VALUE
+# Applies what is declared: users with their passwords and ACLs, topics with their settings. Idempotent.
+# Each line of DECLARATIONS is one of these:
+#   cluster-wide NAME VALUE | owner USER | user NAME SECRET | allow USER topic|group|transactional-id NAME OPERATIONS
+#   topic NAME PARTITIONS REPLICAS SETTING=VALUE…
+#
+# It removes the users, ACLs and settings that it has declared before and no longer does, and nothing else. Its inventory is in Kafka's
+# metadata, so it follows the data through a failed job, a rollback and a reinstall: each entry is the name in an ACL that denies
+# something to a user who does not exist. An entry is added before what it stands for, and removed after it. It is one of:
+#   user/NAME | setting/TOPIC/NAME | acl/RESOURCE-TYPE/NAME/PATTERN/PRINCIPAL/*/allow/OPERATION, which backups leave out
 # shellcheck disable=SC2086,SC2154  # admin.sh sets login and servers, which are several words
-set -euo pipefail
+set -efuo pipefail
+trap 'exit 143' TERM  # a job that was replaced must not grant what its successor revokes
 umask 077
 mkdir -p /tmp/run /tmp/logs
 . /etc/kafka/settings/admin.sh
@@ -23,52 +30,120 @@ say "waiting for the nodes"
 any=${servers%%,*}
 wait_for "${any#*.}"
 
-while read -r what name first second; do
-  case $what in
-    cluster-wide)
-      say "every broker: $name=$first"
-      # The first command, so it waits for the nodes to respond.
-      until kafka configs --alter --entity-type brokers --entity-default --add-config "$name=$first" >/dev/null; do sleep 3; done ;;
-    owner)  # in place of a super user, whom the fence of a promotion would not stop
-      if [ -e /etc/kafka/settings/follows ]; then  # no declaration, so that a promotion does not repeat this job
-        say "a standby admits neither producers nor consumer groups"
-        kafka acls --add --deny-principal 'User:*' --topic '*' --operation Write >/dev/null
-        kafka acls --add --deny-principal 'User:*' --group '*' --operation Read >/dev/null
-      fi
-      say "$name may do everything"
-      kafka acls --add --allow-principal "User:$name" --operation All --cluster --topic '*' --group '*' --transactional-id '*' >/dev/null ;;
-    user)
-      say "user $name"
-      # Read from a file to keep the password off the command line; it is also redacted from the command's output.
-      printf 'SCRAM-SHA-512=iterations=8192,password=%s\n' "$(cat "/etc/kafka/auth/$first")" >/tmp/run/user.properties
-      kafka configs --alter --entity-type users --entity-name "$name" --add-config-file /tmp/run/user.properties 2>&1 >/dev/null |
-        sed 's/password=.*/password=…/' >&2
-      rm /tmp/run/user.properties ;;
-    allow)
-      say "$name may ${second#* } $first ${second%% *}"
-      operations=()
-      for operation in $(echo "${second#* }" | tr , ' '); do operations+=(--operation "$operation"); done
-      resource=${second%% *} pattern=literal
-      case $resource in ?*'*') resource=${resource%'*'} pattern=prefixed ;; esac
-      kafka acls --add --allow-principal "User:$name" "${operations[@]}" "--$first" "$resource" --resource-pattern-type $pattern >/dev/null ;;
-    topic)
-      if [ ! -v topics ]; then
-        wait_for ${servers//,/ }  # a new topic needs a node for each replica
-        topics=$(kafka topics --list)
-      fi
-      if ! grep -qxF "$name" <<<"$topics"; then
-        say "topic $name"
-        kafka topics --create --if-not-exists --topic "$name" --partitions "$first" --replication-factor "$second" >/dev/null
-      else
-        now=$(kafka topics --describe --topic "$name" | sed -n 's/.*PartitionCount: \([0-9]*\).*/\1/p')
-        if [ "$now" -lt "$first" ]; then
-          say "topic $name: $now to $first partitions"
-          kafka topics --alter --topic "$name" --partitions "$first" >/dev/null
-        fi
-      fi ;;
-    setting)
-      say "topic $name: $first"
-      kafka configs --alter --entity-type topics --entity-name "$name" --add-config "$first" >/dev/null ;;
-  esac
-done <<<"$DECLARATIONS"
+# Prints the fields of the declarations of one kind.
+declarations() { sed -n "s/^$1 //p" <<<"$DECLARATIONS"; }
+
+# Sets resource and pattern for a name, or a prefix followed by *.
+parse_resource() {
+  resource=$1 pattern=LITERAL
+  case $1 in ?*'*') resource=${1%'*'} pattern=PREFIXED ;; esac
+}
+
+# Prints the entries of the inventory for what is declared now.
+entries() {
+  declarations user | while read -r name _; do echo "user/$name"; done
+  declarations allow | while read -r name type target operations; do
+    parse_resource "$target"
+    type=${type//-/_}
+    for operation in ${operations//,/ }; do echo "acl/${type^^}/$resource/$pattern/User:$name/*/allow/${operation^^}"; done
+  done
+  declarations topic | while read -r name _ _ settings; do
+    for setting in $settings; do echo "setting/$name/${setting%%=*}"; done
+  done
+}
+
+# inventory ENTRIES OPTION…: adds or removes entries.
+keeper=User:anywhere.declared
+inventory() {
+  local entry options=()
+  for entry in $1; do options+=(--transactional-id "$entry"); done
+  [ -z "$1" ] || kafka acls "${@:2}" --deny-principal $keeper --operation Describe "${options[@]}" >/dev/null
+}
+
+# Prints the rest of the entries with this start that are no longer declared.
+obsolete() { awk -v start="$1/" 'index($0, start) == 1 {print substr($0, length(start) + 1)}' /tmp/run/obsolete; }
+
+while read -r name value; do
+  say "every broker: $name=$value"
+  # The first command, so it waits for the nodes to respond.
+  until kafka configs --alter --entity-type brokers --entity-default --add-config "$name=$value" >/dev/null; do sleep 3; done
+done < <(declarations cluster-wide)
+
+for name in $(declarations owner); do  # in place of a super user, whom the fence of a promotion would not stop
+  if [ -e /etc/kafka/settings/follows ]; then  # no declaration, so that a promotion does not repeat this job
+    say "a standby admits neither producers nor consumer groups"
+    kafka acls --add --deny-principal 'User:*' --topic '*' --operation Write >/dev/null
+    kafka acls --add --deny-principal 'User:*' --group '*' --operation Read >/dev/null
+  fi
+  say "$name may do everything"
+  kafka acls --add --allow-principal "User:$name" --operation All --cluster --topic '*' --group '*' --transactional-id '*' >/dev/null
+done
+
+entries | sort -u >/tmp/run/declared
+kafka acls --list --principal $keeper | sed -nE 's/.*resourceType=TRANSACTIONAL_ID, name=([^ ]+), patternType=.*/\1/p' | sort -u >/tmp/run/made
+comm -13 /tmp/run/declared /tmp/run/made >/tmp/run/obsolete
+inventory "$(comm -23 /tmp/run/declared /tmp/run/made)" --add
+
+while read -r name secret; do
+  say "user $name"
+  # Read from a file to keep the password off the command line; it is also redacted from the command's output.
+  printf 'SCRAM-SHA-512=iterations=8192,password=%s\n' "$(cat "/etc/kafka/auth/$secret")" >/tmp/run/user.properties
+  kafka configs --alter --entity-type users --entity-name "$name" --add-config-file /tmp/run/user.properties 2>&1 >/dev/null |
+    sed 's/password=.*/password=…/' >&2
+  rm /tmp/run/user.properties
+done < <(declarations user)
+
+while read -r name type target operations; do
+  say "$name may $operations $type $target"
+  parse_resource "$target"
+  kafka acls --add --allow-principal "User:$name" --operation ${operations//,/ --operation } "--$type" "$resource" --resource-pattern-type $pattern >/dev/null
+done < <(declarations allow)
+
+# After the grants, so that a narrowed user keeps working; before the topics, so that a refused setting leaves no access open.
+while IFS=/ read -r type resource pattern principal _ _ operation; do
+  type=${type,,}
+  say "${principal#User:} may no longer ${operation,,} $type $resource"
+  kafka acls --remove --force --allow-principal "$principal" --operation "$operation" "--${type//_/-}" "$resource" --resource-pattern-type "$pattern" >/dev/null
+done < <(obsolete acl)
+
+for name in $(obsolete user); do
+  say "user $name is removed"
+  [ -v users ] || users=$(kafka configs --describe --entity-type users)
+  if grep -q "user-principal '$name' are .*SCRAM-SHA-512" <<<"$users"; then
+    kafka configs --alter --entity-type users --entity-name "$name" --delete-config SCRAM-SHA-512 >/dev/null
+  fi
+done
+
+# A topic that is no longer declared keeps its settings: the default retention might delete its records.
+while read -r name partitions replicas settings; do
+  if [ ! -v topics ]; then
+    wait_for ${servers//,/ }  # a new topic needs a node for each replica
+    topics=$(kafka topics --list)
+  fi
+  if ! grep -qxF -- "$name" <<<"$topics"; then
+    say "topic $name"
+    kafka topics --create --if-not-exists --topic "$name" --partitions "$partitions" --replication-factor "$replicas" >/dev/null
+  else
+    now=$(kafka topics --describe --topic "$name" | sed -n 's/.*PartitionCount: \([0-9]*\).*/\1/p')
+    if [ "$now" -lt "$partitions" ]; then
+      say "topic $name: $now to $partitions partitions"
+      kafka topics --alter --topic "$name" --partitions "$partitions" >/dev/null
+    fi
+  fi
+  changes=()  # in one request: half of a change may delete records that the whole keeps
+  if [ -n "$settings" ]; then
+    say "topic $name: $settings"
+    printf '%s\n' $settings >/tmp/run/topic.properties
+    changes=(--add-config-file /tmp/run/topic.properties)
+  fi
+  removed=$(obsolete "setting/$name")
+  [ -z "$removed" ] || present=$(kafka configs --describe --entity-type topics --entity-name "$name")
+  for setting in $removed; do
+    say "topic $name: $setting is removed"
+    if grep -qF "  $setting=" <<<"$present"; then changes+=(--delete-config "$setting"); fi
+  done
+  [ ${#changes[@]} = 0 ] || kafka configs --alter --entity-type topics --entity-name "$name" "${changes[@]}" >/dev/null
+done < <(declarations topic)
+
+inventory "$(cat /tmp/run/obsolete)" --remove --force
 say "all declarations are applied"

@@ -16,12 +16,13 @@ allow {{ $user }} topic {{ . }} {{ join "," $may }}
 {{- range .groups }}
 allow {{ $user }} group {{ . }} read
 {{- end }}
+{{- range .transactions }}
+allow {{ $user }} transactional-id {{ . }} write
+{{- end }}
 {{- end }}
 {{- range .Values.topics.declared }}
 topic {{ .name }} {{ default $.Values.topics.partitions .partitions | int }} {{ default (ternary 3 1 (ge (int $.Values.replicas) 3)) .replicas | int }}
-{{- $topic := .name }}
-{{- range $name, $value := .settings }}
-setting {{ $topic }} {{ $name }}={{ if and (kindIs "float64" $value) (eq (floor $value) $value) }}{{ $value | int64 }}{{ else }}{{ $value }}{{ end }}
+{{- range $name, $value := .settings }} {{ $name }}={{ if and (kindIs "float64" $value) (eq (floor $value) $value) }}{{ $value | int64 }}{{ else }}{{ $value }}{{ end }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -30,6 +31,7 @@ setting {{ $topic }} {{ $name }}={{ if and (kindIs "float64" $value) (eq (floor 
 {{- range .Values.users }}{{ $users = append $users (include "kafka.userPassword" (dict "context" $ "name" .name)) }}{{ end -}}
 - {name: SERVERS, value: "{{ include "kafka.nodes" (dict "context" . "port" 9094) }}"}
 - {name: PASSWORDS, value: {{ include "common.checksum" (cat (include "kafka.password" .) (include "kafka.internalPassword" .) (join " " $users)) }}}
+- {name: SCRIPT_CHECKSUM, value: {{ include "common.checksum" (.Files.Get "files/declare.sh") }}}
 - name: DECLARATIONS
   value: |
     {{- include "kafka.declarations" . | nindent 4 }}
