@@ -5,6 +5,7 @@ from types import SimpleNamespace
 
 import confluent_kafka
 import pytest
+from confluent_kafka.admin import AclBinding
 
 from tests.charts.chart import ROOT
 
@@ -40,3 +41,12 @@ def test_another_kafka_at_the_address_of_the_source_is_refused(mirror, monkeypat
     mirror.replayed("east,17")
     with pytest.raises(SystemExit, match="leads to another Kafka"):
         mirror.replayed("west,18")
+
+
+def test_a_standby_keeps_its_own_list_of_declared_users_and_settings(mirror):
+    entries = ("user/shop", "setting/orders/retention.ms", "acl/TOPIC/orders/LITERAL/User:shop/*/allow/READ")
+    rule = ("literal", "User:anywhere.declared", "*", "describe", "deny")
+    acls = [AclBinding("transactional_id", entry, *rule) for entry in entries]
+    acls.append(AclBinding("topic", "orders", "literal", "User:shop", "*", "read", "allow"))
+    acls.append(AclBinding("topic", "*", "literal", "User:*", "*", "write", "deny"))
+    assert [mirror.is_mirrored(acl) for acl in acls] == [False, False, True, True, False]

@@ -228,9 +228,9 @@ class Mirror:
             self.identities |= now
 
     def copy_acls_and_groups(self) -> None:
-        """Copy the ACLs but the fences. Put groups without an offset at the first record; MirrorMaker moves them on."""
+        """Copy the ACLs. Put groups without an offset at the first record; MirrorMaker moves them on."""
         sides = self.source, self.target
-        wanted, present = ({one for one in side.acls() if not records.is_fence(one)} for side in sides)
+        wanted, present = (set(filter(is_mirrored, side.acls())) for side in sides)
         if wanted - present:
             results(self.target.admin.create_acls(list(wanted - present)))
         if revoked := [self.api.AclBindingFilter(**fields_of(one)) for one in present - wanted]:
@@ -243,6 +243,17 @@ class Mirror:
         for group, partitions in lacking.items():
             first = self.offsets(self.target, partitions, self.api.OffsetSpec.earliest())
             records.commit(self.target, group, [self.kafka.TopicPartition(*one, first[one]) for one in first])
+
+
+def is_mirrored(acl: Any) -> bool:
+    """Return whether an ACL is the same on both sides. Each has its own fences, and list of users and settings.
+
+    With the source's list, the standby's declare.sh would reset a retention that only the source has declared, and
+    keep the password of a user whom the source has removed first.
+    """
+    if acl.principal == records.DECLARED:
+        return bool(acl.name.startswith("acl/"))
+    return not records.is_fence(acl)
 
 
 def fields_of(acl: Any) -> dict[str, Any]:
