@@ -486,7 +486,8 @@ class Restore:
         return changes
 
     def report(self, raised: list[str]) -> None:
-        """Say how the new service differs."""
+        """Say how the new service differs. The portal shows the first warning beside the step."""
+        warn("Retention is raised to keep the records, until you or the next run of topics.declared reset it", raised)
         topics = self.topics.items()
         missing = sorted(self.users - set(self.brokers.users()))
         warn("Kafka gives out no passwords, so create these users again", missing)
@@ -496,7 +497,6 @@ class Restore:
         warn("Compaction will delete the records without a key, as it would in the original, from", keyless)
         appended = (name for name, topic in topics if any(span and span.start for span in topic.offsets.values()))
         warn("These topics had records before, so some may be there twice", appended)
-        warn("Retention is raised to keep the records, until you or the next run of topics.declared reset it", raised)
 
 
 def check_accepting(brokers: Brokers, topic: str) -> None:
