@@ -39,14 +39,17 @@ parse_resource() {
   case $1 in ?*'*') resource=${1%'*'} pattern=PREFIXED ;; esac
 }
 
+# acl_entries USER TYPE NAME OPERATIONS: prints an entry for each operation.
+acl_entries() {
+  local type=${2//-/_} operation
+  parse_resource "$3"
+  for operation in ${4//,/ }; do echo "acl/${type^^}/$resource/$pattern/User:$1/*/allow/${operation^^}"; done
+}
+
 # Prints the entries of the inventory for what is declared now.
 entries() {
   declarations user | while read -r name _; do echo "user/$name"; done
-  declarations allow | while read -r name type target operations; do
-    parse_resource "$target"
-    type=${type//-/_}
-    for operation in ${operations//,/ }; do echo "acl/${type^^}/$resource/$pattern/User:$name/*/allow/${operation^^}"; done
-  done
+  declarations allow | while read -r grant; do acl_entries $grant; done
   declarations topic | while read -r name _ _ settings; do
     for setting in $settings; do echo "setting/$name/${setting%%=*}"; done
   done
@@ -80,9 +83,35 @@ for name in $(declarations owner); do  # in place of a super user, whom the fenc
 done
 
 entries | sort -u >/tmp/run/declared
-kafka acls --list --principal $keeper | sed -nE 's/.*resourceType=TRANSACTIONAL_ID, name=([^ ]+), patternType=.*/\1/p' | sort -u >/tmp/run/made
+# All ACLs, written as entries. Each change starts a JVM: repeating those that are done could use up the job's deadline.
+kafka acls --list | awk -F ', [a-zA-Z]+=' '{sub(/^[^=]*=/, ""); sub(/[)][`: ]*$/, "")}
+  NF == 3 {resource = $1 "/" $2 "/" $3}
+  NF == 4 {print "acl/" resource "/" $1 "/" $2 "/" tolower($4) "/" $3}' | sort -u >/tmp/run/acls
+sed -n "s|^acl/TRANSACTIONAL_ID/\([^ ]*\)/LITERAL/$keeper/.*|\1|p" /tmp/run/acls | sort -u >/tmp/run/made
 comm -13 /tmp/run/declared /tmp/run/made >/tmp/run/obsolete
 inventory "$(comm -23 /tmp/run/declared /tmp/run/made)" --add
+
+while read -r name type target operations; do
+  [ -n "$(acl_entries "$name" "$type" "$target" "$operations" | sort -u | comm -23 - /tmp/run/acls)" ] || continue
+  say "$name may $operations $type $target"
+  parse_resource "$target"
+  kafka acls --add --allow-principal "User:$name" --operation ${operations//,/ --operation } "--$type" "$resource" --resource-pattern-type $pattern >/dev/null
+done < <(declarations allow)
+
+# After the new grants, so that a narrowed user keeps working; before passwords and topics, which take long and may be refused.
+while IFS=/ read -r _ type resource pattern principal _ _ operation; do
+  type=${type,,}
+  say "${principal#User:} may no longer ${operation,,} $type $resource"
+  kafka acls --remove --force --allow-principal "$principal" --operation "$operation" "--${type//_/-}" "$resource" --resource-pattern-type "$pattern" >/dev/null
+done < <(comm -12 /tmp/run/obsolete /tmp/run/acls)
+
+for name in $(obsolete user); do
+  say "user $name is removed"
+  [ -v users ] || users=$(kafka configs --describe --entity-type users)
+  if grep -q "user-principal '$name' are .*SCRAM-SHA-512" <<<"$users"; then
+    kafka configs --alter --entity-type users --entity-name "$name" --delete-config SCRAM-SHA-512 >/dev/null
+  fi
+done
 
 while read -r name secret; do
   say "user $name"
@@ -92,27 +121,6 @@ while read -r name secret; do
     sed 's/password=.*/password=…/' >&2
   rm /tmp/run/user.properties
 done < <(declarations user)
-
-while read -r name type target operations; do
-  say "$name may $operations $type $target"
-  parse_resource "$target"
-  kafka acls --add --allow-principal "User:$name" --operation ${operations//,/ --operation } "--$type" "$resource" --resource-pattern-type $pattern >/dev/null
-done < <(declarations allow)
-
-# After the grants, so that a narrowed user keeps working; before the topics, so that a refused setting leaves no access open.
-while IFS=/ read -r type resource pattern principal _ _ operation; do
-  type=${type,,}
-  say "${principal#User:} may no longer ${operation,,} $type $resource"
-  kafka acls --remove --force --allow-principal "$principal" --operation "$operation" "--${type//_/-}" "$resource" --resource-pattern-type "$pattern" >/dev/null
-done < <(obsolete acl)
-
-for name in $(obsolete user); do
-  say "user $name is removed"
-  [ -v users ] || users=$(kafka configs --describe --entity-type users)
-  if grep -q "user-principal '$name' are .*SCRAM-SHA-512" <<<"$users"; then
-    kafka configs --alter --entity-type users --entity-name "$name" --delete-config SCRAM-SHA-512 >/dev/null
-  fi
-done
 
 # A topic that is no longer declared keeps its settings: the default retention might delete its records.
 while read -r name partitions replicas settings; do
