@@ -110,7 +110,7 @@ properties:
       declared:
         type: array
         title: Topics
-        description: Created if missing; partitions are added and settings are kept as declared here. A removed setting returns to its default. No topic is deleted.
+        description: Created if missing; partitions are added and settings are kept as declared here. Retention is lowered only when you change it here. A removed setting returns to its default, unless it decides when records are deleted. No topic is deleted.
         examples: [[{name: orders, partitions: 6, settings: {retention.ms: 604800000}}]]
         maxItems: 200
         items:

@@ -487,7 +487,7 @@ class Restore:
 
     def report(self, raised: list[str]) -> None:
         """Say how the new service differs. The portal shows the first warning beside the step."""
-        warn("Retention is raised to keep the records, until you or the next run of topics.declared reset it", raised)
+        warn("Retention is raised to keep the records, until you lower it or change its declared value", raised)
         topics = self.topics.items()
         missing = sorted(self.users - set(self.brokers.users()))
         warn("Kafka gives out no passwords, so create these users again", missing)

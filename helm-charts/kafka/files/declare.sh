@@ -8,6 +8,8 @@
 # metadata, so it follows the data through a failed job, a rollback and a reinstall: each entry is the name in an ACL that denies
 # something to a user who does not exist. An entry is added before what it stands for, and removed after it. It is one of:
 #   user/NAME | setting/TOPIC/NAME | acl/RESOURCE-TYPE/NAME/PATTERN/PRINCIPAL/*/allow/OPERATION, which backups leave out
+# These are added last, and tell the next job whether a declared retention has changed:
+#   applied/TOPIC/NAME=VALUE | applied/all, which a service lacks until a job has recorded its values
 # shellcheck disable=SC2086,SC2154  # admin.sh sets login and servers, which are several words
 set -efuo pipefail
 trap 'exit 143' TERM  # a job that was replaced must not grant what its successor revokes
@@ -39,6 +41,9 @@ parse_resource() {
   case $1 in ?*'*') resource=${1%'*'} pattern=PREFIXED ;; esac
 }
 
+# Prints those of the settings that a restore may raise.
+retentions() { printf '%s\n' "$@" | sed -nE '/^retention\.(ms|bytes)=/p'; }
+
 # acl_entries USER TYPE NAME OPERATIONS: prints an entry for each operation.
 acl_entries() {
   local type=${2//-/_} operation
@@ -52,7 +57,9 @@ entries() {
   declarations allow | while read -r grant; do acl_entries $grant; done
   declarations topic | while read -r name _ _ settings; do
     for setting in $settings; do echo "setting/$name/${setting%%=*}"; done
+    for setting in $(retentions $settings); do echo "applied/$name/$setting"; done
   done
+  echo applied/all
 }
 
 # inventory ENTRIES OPTION…: adds or removes entries.
@@ -65,6 +72,12 @@ inventory() {
 
 # Prints the rest of the entries with this start that are no longer declared.
 obsolete() { awk -v start="$1/" 'index($0, start) == 1 {print substr($0, length(start) + 1)}' /tmp/run/obsolete; }
+
+# is_changed TOPIC SETTING=VALUE: whether the last complete job is known to have had another value, or none.
+is_changed() { grep -qxF applied/all /tmp/run/made && ! grep -qxF "applied/$1/$2" /tmp/run/made; }
+
+# Whether the first retention keeps more than the second. A negative one has no limit.
+exceeds() { [ "$2" -ge 0 ] && { [ "$1" -lt 0 ] || [ "$1" -gt "$2" ]; }; }
 
 while read -r name value; do
   say "every broker: $name=$value"
@@ -89,7 +102,7 @@ kafka acls --list | awk -F ', [a-zA-Z]+=' '{sub(/^[^=]*=/, ""); sub(/[)][`: ]*$/
   NF == 4 {print "acl/" resource "/" $1 "/" $2 "/" tolower($4) "/" $3}' | sort -u >/tmp/run/acls
 sed -n "s|^acl/TRANSACTIONAL_ID/\([^ ]*\)/LITERAL/$keeper/.*|\1|p" /tmp/run/acls | sort -u >/tmp/run/made
 comm -13 /tmp/run/declared /tmp/run/made >/tmp/run/obsolete
-inventory "$(comm -23 /tmp/run/declared /tmp/run/made)" --add
+inventory "$(comm -23 /tmp/run/declared /tmp/run/made | grep -v ^applied/)" --add
 
 while read -r name type target operations; do
   [ -n "$(acl_entries "$name" "$type" "$target" "$operations" | sort -u | comm -23 - /tmp/run/acls)" ] || continue
@@ -130,13 +143,25 @@ while read -r name partitions replicas settings; do
   fi
   if ! grep -qxF -- "$name" <<<"$topics"; then
     say "topic $name"
-    kafka topics --create --if-not-exists --topic "$name" --partitions "$partitions" --replication-factor "$replicas" >/dev/null
+    limits=$(retentions $settings | sed 's/^/--config /')  # at once: a repeated job might not lower them
+    kafka topics --create --if-not-exists --topic "$name" --partitions "$partitions" --replication-factor "$replicas" $limits >/dev/null
   else
     now=$(kafka topics --describe --topic "$name" | sed -n 's/.*PartitionCount: \([0-9]*\).*/\1/p')
     if [ "$now" -lt "$partitions" ]; then
       say "topic $name: $now to $partitions partitions"
       kafka topics --alter --topic "$name" --partitions "$partitions" >/dev/null
     fi
+    # A restore raises retention to keep its records, so only a changed declaration lowers it.
+    effective=
+    for setting in $(retentions $settings); do
+      if is_changed "$name" "$setting"; then continue; fi
+      [ -n "$effective" ] || effective=$(kafka configs --describe --all --entity-type topics --entity-name "$name")
+      now=$(grep -oE "^ +${setting%%=*}=-?[0-9]+" <<<"$effective")
+      if exceeds "${now#*=}" "${setting#*=}"; then
+        say "topic $name: ${now// /} is kept until the declared value changes"
+        settings=$(for other in $settings; do [ "$other" = "$setting" ] || printf '%s ' "$other"; done)
+      fi
+    done
   fi
   changes=()  # in one request: half of a change may delete records that the whole keeps
   if [ -n "$settings" ]; then
@@ -144,7 +169,8 @@ while read -r name partitions replicas settings; do
     printf '%s\n' $settings >/tmp/run/topic.properties
     changes=(--add-config-file /tmp/run/topic.properties)
   fi
-  removed=$(obsolete "setting/$name")
+  # Settings that decide when records are deleted stay: their defaults might delete some.
+  removed=$(obsolete "setting/$name" | sed -E '/retention|compaction|clean|^segment\.|^message\.timestamp\.type$/d')
   [ -z "$removed" ] || present=$(kafka configs --describe --entity-type topics --entity-name "$name")
   for setting in $removed; do
     say "topic $name: $setting is removed"
@@ -153,5 +179,6 @@ while read -r name partitions replicas settings; do
   [ ${#changes[@]} = 0 ] || kafka configs --alter --entity-type topics --entity-name "$name" "${changes[@]}" >/dev/null
 done < <(declarations topic)
 
+inventory "$(comm -23 /tmp/run/declared /tmp/run/made | grep ^applied/)" --add
 inventory "$(cat /tmp/run/obsolete)" --remove --force
 say "all declarations are applied"

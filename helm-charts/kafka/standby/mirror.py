@@ -248,7 +248,7 @@ class Mirror:
 def is_mirrored(acl: Any) -> bool:
     """Return whether an ACL is the same on both sides. Each has its own fences, and list of users and settings.
 
-    With the source's list, the standby's declare.sh would reset a retention that only the source has declared, and
+    With the source's list, the standby's declare.sh would reset a setting that only the source has declared, and
     keep the password of a user whom the source has removed first.
     """
     if acl.principal == records.DECLARED:

@@ -28,13 +28,24 @@ from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("kafka"), pytest.mark.usefixtures("store")]
 SHOP = {"name": "shop", "topics": ["orders"], "may": ["read", "write"], "transactions": ["shop-*"]}
+KEPT = {"retention.ms": "7777777777", "retention.bytes": "9000000", "cleanup.policy": "compact"}
+LIMITS = {"retention.ms": "86400000", "retention.bytes": "9000000"}
+
+
+def declared(**topics):
+    return {"declared": [{"name": name, "partitions": 1, "settings": own} for name, own in topics.items()]}
+
+
 BEFORE = {
     "users": [SHOP, {"name": "gone", "topics": ["orders"], "may": ["write"]}],
-    "topics": {"declared": [{"name": "orders", "partitions": 1, "settings": {"max.message.bytes": 5000}}]},
+    "topics": declared(orders=LIMITS | {"max.message.bytes": 5000}, kept=KEPT),
     "tls": {"enabled": True, "secret": "certificate"},
     "settings": {"extra": {"log.retention.check.interval.ms": 1000, "log.initial.task.delay.ms": 0}},
 }
-AFTER = {"users": [{**SHOP, "may": ["read"]}], "topics": {"declared": [{"name": "orders", "partitions": 1}]}}
+AFTER = {
+    "users": [{**SHOP, "may": ["read"]}],
+    "topics": declared(orders=LIMITS | {"retention.bytes": 8000000}, kept={}),
+}
 RECORDS = {
     "capped": [random.randbytes(500).hex().encode() for _ in range(6000)],  # 3 MB with zstd, 6 MB with LZ4
     "customers": [b"without a key"],
@@ -84,7 +95,9 @@ def fill(kafka, shop):
     """Write RECORDS, make a user, ACLs and settings by hand, and return a producer with an open transaction."""
     admin, producer = AdminClient(kafka), Producer({**kafka, "compression.type": "zstd", "enable.idempotence": True})
     configure(admin, "broker", "0", "log.retention.ms", "-1")
-    configure(admin, "topic", "orders", "segment.ms", "77777777")
+    configure(admin, "topic", "orders", "flush.ms", "77777777")
+    for limit in LIMITS:  # as a restore raises them
+        configure(admin, "topic", "orders", limit, "999999999")
     results(admin.create_topics([NewTopic(topic, 1, config=own) for topic, own in TOPICS.items()]))
     scram = ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096)
     results(admin.alter_user_scram_credentials([UserScramCredentialUpsertion("eve", scram, b"made-by-hand")]))
@@ -134,7 +147,14 @@ def assert_revoked(kafka, shop, connected):
     assert write(Producer(shop), "history") is None
     assert write(Producer(as_user(kafka, "eve", "made-by-hand")), "history") is None
     orders = settings(admin, "orders")
-    assert (orders["max.message.bytes"], orders["segment.ms"]) == ("1048588", "77777777")
+    assert (orders["max.message.bytes"], orders["flush.ms"]) == ("1048588", "77777777")
+
+
+def assert_only_changed_retention_is_lowered(kafka):
+    admin = AdminClient(kafka)
+    orders = settings(admin, "orders")
+    assert (orders["retention.ms"], orders["retention.bytes"]) == ("999999999", "8000000")
+    assert settings(admin, "kept").items() >= KEPT.items()
 
 
 def test_a_restore_keeps_all_records_and_a_change_revokes_access(aw, kubectl, name, kafka_index, tmp_path):
@@ -175,3 +195,4 @@ def test_a_restore_keeps_all_records_and_a_change_revokes_access(aw, kubectl, na
     assert write(connected) is None
     done(aw, "services", "change", name, *file(AFTER))
     assert_revoked(kafka, shop, connected)
+    assert_only_changed_retention_is_lowered(kafka)
