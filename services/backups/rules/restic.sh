@@ -79,7 +79,7 @@ case $action in
       echo "Some files could not be read, so this backup was discarded."
     fi
     [ $status = 0 ] || exit $status
-    # 11: a restore has a lock, or has left one. The next backup then deletes the old ones.
+    # 11: a restore has a lock, or has left one, which `unlock` above removes once it is 30 minutes old. A later backup prunes.
     run forget --retry-lock 5s --group-by host --keep-within 2d --keep-daily 7 --keep-weekly 4 --keep-monthly 6 --prune || [ $? = 11 ]
     list
     jq -Rr 'fromjson? | select(.message_type == "summary") | "stored \(.snapshot_id)"' /tmp/summary
