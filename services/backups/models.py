@@ -161,6 +161,8 @@ class PendingRestore(Row):
     source = models.ForeignKey(Service, null=True, on_delete=models.SET_NULL, related_name="+")
     snapshots = models.JSONField()  # by the `volume` of the source's repository
     has_volumes = models.BooleanField(default=False)  # only the export is left
+    # False in rows of earlier versions: their services may have been in use for long without the import.
+    degrades_service = models.BooleanField(default=True, db_default=False)
 
     INHERITANCE = NOT_INHERITED
 

@@ -101,6 +101,16 @@ def test_a_failed_import_is_a_problem_of_the_service_until_a_retry_succeeds(worl
     assert copy.get().probe_verdict == ""
 
 
+def test_an_import_that_failed_in_an_earlier_version_only_warns(world, exported):
+    world.cell.exit_code = 1
+    run(world, exported, "restore/", {"name": "copy", "namespace": "copy"})
+    PendingRestore.objects.update(degrades_service=False)
+    world.cell.exit_code, copy = 0, Service.objects.filter(name="copy")
+    change = world.change(copy.get(), values={"replicas": 1})
+    assert (work(change), copy.get().probe_verdict) == ("succeeded", "")
+    assert change.events.filter(level="warning", message__contains="not fully imported").exists()
+
+
 def test_warnings_are_in_the_result_and_stay_with_their_backup(world, exported):
     later = f"snapshot {'d' * 64} 2026-01-04T03:00:00Z 30"
     world.cell.output += [later, f"stored {EXPORTED}", "Warning: A table is locked.", "No warning."]

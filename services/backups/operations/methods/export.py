@@ -54,7 +54,9 @@ def import_export(run: Run, gateways: Gateways, service: Service, manifest: Sequ
     if restore is None or hooks.EXPORT not in restore.snapshots:
         return
     if run.operation.kind not in ("install", "retry"):
-        return  # the probe warns
+        if not restore.degrades_service:  # else the probe warns
+            run.log(NOT_IMPORTED, level="warning")
+        return
     run.insert_steps([(STEP, "Import the backup")], before="probe")
     run.extend_deadline(jobs.JOB_SECONDS, STEP)
     with _degraded_on_failure(run, service), run.step(STEP):
@@ -83,8 +85,8 @@ def import_export(run: Run, gateways: Gateways, service: Service, manifest: Sequ
 
 def missing_import(service: Service) -> str:
     """Return the problem of a service that runs without all of the export that it is restored from; else ""."""
-    is_pending = PendingRestore.objects.filter(service=service, snapshots__has_key=hooks.EXPORT).exists()
-    return NOT_IMPORTED if is_pending else ""
+    pending = PendingRestore.objects.filter(service=service, degrades_service=True, snapshots__has_key=hooks.EXPORT)
+    return NOT_IMPORTED if pending.exists() else ""
 
 
 @contextmanager
