@@ -75,6 +75,8 @@ class Seat:
 
     def settle(self) -> None:
         """Wait until the page has its heading and has finished loading and animating."""
+        # The address changes before the page does: until then, the former page would pass these checks.
+        self.page.locator("main[aria-busy=true]").wait_for(state="detached")
         self.page.locator("h1").first.wait_for()
         self.page.wait_for_function("() => !document.querySelector('.loading, .skel')")
         self.page.wait_for_function(NOT_MOVING)

@@ -1,6 +1,6 @@
 /** The app shell: sidebar on desktop, bottom bar on mobile, and the top bar. */
 
-import { Outlet, useLocation, useParams } from '@tanstack/react-router'
+import { Outlet, useLocation, useParams, useRouterState } from '@tanstack/react-router'
 import { lazy, type ReactElement, Suspense, useEffect, useState } from 'react'
 import { ConnectionLost } from '../components/connection-lost'
 import { Crumbs } from '../components/crumbs'
@@ -28,6 +28,7 @@ export function Shell(): ReactElement {
   const isOrgPage = useParams({ strict: false, select: (params) => 'org' in params })
   const limit = useLimit()
   const isClosed = useLocation({ select: ({ pathname }) => !worksWithLimit(pathname) })
+  const isNavigating = useRouterState({ select: ({ status }) => status === 'pending' })
   const inOrganization = useContexts().current?.kind === 'Organization' && !needs
   const [open, setOpen] = useState<'palette' | 'keys' | null>(null)
   const line = useFollowOrganization(needs ? '' : org)
@@ -57,7 +58,7 @@ export function Shell(): ReactElement {
           </button>
           {inOrganization && <NewMenu className="btn new" />}
         </header>
-        <main className="main" id="main">
+        <main className="main" id="main" aria-busy={isNavigating}>
           {line === 'lost' && <ConnectionLost />}
           {needs && isOrgPage ? (
             <Suspense>
