@@ -326,7 +326,7 @@ def read_records(stream: BinaryIO) -> Iterator[Record]:
         yield offset, timestamp, key, value, headers
 
 
-class Backup:
+class BackupReader:
     """A stream that is being read. It exits if it has other records than its last line says."""
 
     def __init__(self, stream: BinaryIO) -> None:
@@ -397,7 +397,7 @@ class RestoredTopic:
         return raised
 
 
-class Restore:
+class RecordImport:
     """An import. A topic or a group that fails does not stop the others, but fails the import at its end."""
 
     def __init__(self, brokers: Brokers) -> None:
@@ -405,7 +405,7 @@ class Restore:
         self.topics, self.problems, self.users = dict[str, RestoredTopic](), dict[str, str](), set[str]()
         self.began = self.taken = int(time.time() * 1000)
 
-    def run(self, backup: Backup) -> None:
+    def run(self, backup: BackupReader) -> None:
         """Create what is missing, append the records, commit the offsets of the groups, and compare."""
         try:
             self.load(backup)
@@ -434,7 +434,7 @@ class Restore:
         except ImportFault as error:
             self.problems.setdefault(name, str(error))
 
-    def load(self, backup: Backup) -> None:
+    def load(self, backup: BackupReader) -> None:
         """Apply the lines of a backup."""
         brokers, groups = self.brokers, list[GroupOffset]()
         for kind, *fields in backup.lines():
@@ -591,7 +591,7 @@ def commit(brokers: Brokers, group: str, partitions: list[Any]) -> None:
 def main(action: str) -> None:
     """Run a hook."""
     with open(0, "rb", 2**20) as stream, open(1, "wb", 2**20, closefd=False) as out:
-        backup = Backup(stream)
+        backup = BackupReader(stream)
         if action == "count":
             print(sum(1 for _ in backup.lines() for _ in backup.records))
             return
@@ -602,7 +602,7 @@ def main(action: str) -> None:
             if action == "export":
                 export(brokers, out)
             else:
-                Restore(brokers).run(backup)
+                RecordImport(brokers).run(backup)
         except brokers.kafka.KafkaException as error:
             sys.exit(f"Kafka refused the {action}: {error.args[0].str()}")
 

@@ -142,8 +142,8 @@ def _outcome(kubernetes: KubernetesGateway, repository: VolumeRepository, job: O
     secrets = {environment.get(key, "") for key in ("RESTIC_PASSWORD", "AWS_SECRET_ACCESS_KEY")}
     secrets |= repository.service.secret_texts | redact.secrets_in(environment.get("https_proxy", ""))
     if not has_failed:
-        said = cluster_jobs.log(kubernetes, pod, hooks.CONTAINER, LOG_LINES)
-        warnings = [redact.text(warning, secrets, 2000) for warning in reports.warnings(said)]
-        return JobOutcome(reports.without_remarks(lines), warnings=warnings, holds=reports.holds(said))
+        hook_lines = cluster_jobs.log(kubernetes, pod, hooks.CONTAINER, LOG_LINES)
+        warnings = [redact.text(warning, secrets, 2000) for warning in reports.warnings(hook_lines)]
+        return JobOutcome(reports.without_remarks(lines), warnings=warnings, holds=reports.holds(hook_lines))
     cause = reports.cause([redact.text(line, secrets) for line in lines])
     return JobOutcome([], cause or text_at(condition(job, "Failed"), "message")[:500] or "Its job failed.")
