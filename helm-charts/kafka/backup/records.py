@@ -472,7 +472,7 @@ class RecordImport:
             self.writer.restart()
 
     def reset_settings(self) -> list[str]:
-        """Give the topics their settings; return the limits that were raised to keep records."""
+        """Restore the topics' settings; return the limits that were raised to keep records."""
         defaults, now, changes = retried(self.brokers.defaults), int(time.time() * 1000), []
         until = now + GRACE_MS + (now - self.began)  # reading it all may take as long again
         for name, topic in self.topics.items():
