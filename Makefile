@@ -44,10 +44,11 @@ types: tools ## Check the types
 bench: tools ## Measure Anywhere beside its peers
 	$(PY) -m tests.bench
 
-schema: tools ## Write the API's description, the browser app's types from it, and the lists of errors and commands
+schema: tools ## Write the API's description, the browser app's types from it, and the generated reference pages
 	$(SETTINGS) $(PY) manage.py spectacular --file docs/reference/openapi.yaml --validate
 	$(PY) -m anywhere.lib.api.reference
 	$(PY) -m anywhere.cli.reference >docs/reference/commands.md
+	$(PY) -m scripts.managed_table
 	@if [ -f frontend/package.json ]; then cd frontend && npm run --silent api --if-present; fi
 
 lock: ## Pin the Python packages again (needs uv)

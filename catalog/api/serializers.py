@@ -17,6 +17,7 @@ from catalog.api.conformance_serializers import ConformanceOut, PromisesOut
 from catalog.models import Listing, Package, PackageKind, PackageShareState, Version, VersionState
 from catalog.references import icon_url
 from catalog.rules import derive, readme
+from catalog.rules.capabilities import capabilities_of
 from catalog.rules.management import BACKUP_KINDS, FAILOVER_MODES, management_of
 from catalog.rules.release_notes import MAX_CHARACTERS
 from catalog.search import facets
@@ -275,6 +276,19 @@ class ManagementOut(Out):
     failover = serializers.ChoiceField(choices=FAILOVER_MODES, help_text="The best mode that a plan has.")
     failover_plans = serializers.ListField(child=serializers.CharField(), help_text="The plans that have it.")
     has_alert_rules = serializers.BooleanField()
+    refused_plan_changes = serializers.DictField(
+        child=serializers.ListField(child=serializers.CharField()),
+        help_text="For each plan that has any, the later plans to which a service cannot change.",
+    )
+
+
+class PackageCapabilityOut(Out):
+    """One part of what "managed" means for an engine."""
+
+    name = serializers.CharField()
+    title = serializers.CharField()
+    is_managed = serializers.BooleanField()
+    detail = serializers.CharField(help_text="What the package does, or why it does not.")
 
 
 class PackageOut(PackageCardOut):
@@ -289,6 +303,7 @@ class PackageOut(PackageCardOut):
     readme_markdown = serializers.SerializerMethodField()
     readme_html = serializers.SerializerMethodField()
     management = serializers.SerializerMethodField()
+    capabilities = serializers.SerializerMethodField()
     creates = serializers.SerializerMethodField()
     requires = serializers.SerializerMethodField()
     plans = serializers.SerializerMethodField()
@@ -359,6 +374,12 @@ class PackageOut(PackageCardOut):
         version = self.version_of(package)
         plans = version.plans if package.kind == PackageKind.PACKAGE else []
         return ManagementOut(management_of(version.definition, version.values, plans)).data
+
+    @extend_schema_field(PackageCapabilityOut(many=True))
+    def get_capabilities(self, package: Package) -> Any:
+        """Return what an engine manages and what it does not; empty for other packages."""
+        version = self.version_of(package)
+        return PackageCapabilityOut(capabilities_of(version.definition, version.values, version.plans), many=True).data
 
     @extend_schema_field(serializers.DictField())
     def get_requires(self, package: Package) -> Any:

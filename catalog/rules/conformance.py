@@ -27,6 +27,7 @@ CHECKS = {  # in their order: what a failure skips promises less than what came 
 PROMISES = {"node": "Survives a node", "restore": "Restores", "rotate": "Rotates passwords"}
 LONG_PAUSE_SECONDS = 35
 _VERSION = re.compile(rb"""(?m)^version:[ "']*([^\s"'+]*).*$""")
+_UNMANAGED = re.compile(rb"(?m)^unmanaged:\n(?: .*\n)*")
 _DEFINE = re.compile(rb"""\{\{-?\s*define\s+"([^"]+)"\s*-?\}\}""")
 _COMMENT = re.compile(rb"(?s)\{\{-?\s*/\*.*?\*/\s*-?\}\}")
 _QUOTED = re.compile(rb'"([\w./-]+)"')
@@ -66,6 +67,8 @@ def content_of(files: Mapping[str, bytes]) -> str:
     """
     own = {path: data for path, data in files.items() if not path.endswith((".md", "icon.svg", FILE))}
     own["Chart.yaml"] = _VERSION.sub(rb"version: \1", own["Chart.yaml"], count=1)
+    if "package.yaml" in own:
+        own["package.yaml"] = _UNMANAGED.sub(b"", own["package.yaml"])
     libraries = tuple(
         path.removesuffix("Chart.yaml") + "templates/"
         for path, data in own.items()

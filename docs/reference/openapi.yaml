@@ -23547,11 +23547,20 @@ components:
           description: The plans that have it.
         has_alert_rules:
           type: boolean
+        refused_plan_changes:
+          type: object
+          additionalProperties:
+            type: array
+            items:
+              type: string
+          description: For each plan that has any, the later plans to which a service
+            cannot change.
       required:
       - backups
       - failover
       - failover_plans
       - has_alert_rules
+      - refused_plan_changes
     MappedRole:
       type: object
       description: A role in an organization.
@@ -25564,6 +25573,11 @@ components:
           allOf:
           - $ref: '#/components/schemas/Management'
           readOnly: true
+        capabilities:
+          type: array
+          items:
+            $ref: '#/components/schemas/PackageCapability'
+          readOnly: true
         creates:
           type: array
           items:
@@ -25604,6 +25618,7 @@ components:
       - app_version
       - badges
       - binding_type
+      - capabilities
       - category
       - conformance
       - creates
@@ -25634,6 +25649,24 @@ components:
       - title
       - version
       - versions
+    PackageCapability:
+      type: object
+      description: One part of what "managed" means for an engine.
+      properties:
+        name:
+          type: string
+        title:
+          type: string
+        is_managed:
+          type: boolean
+        detail:
+          type: string
+          description: What the package does, or why it does not.
+      required:
+      - detail
+      - is_managed
+      - name
+      - title
     PackageCard:
       type: object
       description: What a card of the catalogue shows.

@@ -10,6 +10,9 @@ links:
   - {title: Documentation, url: "https://cassandra.apache.org/doc/latest/"}
   - {title: Image, url: "https://hub.docker.com/_/cassandra"}
 maintainer: Anywhere
+unmanaged:
+  comparedRestore: Not built yet. A drill counts the restored rows, but has no figure from the backup to compare.
+  growth: Small, Standard and Large follow each other. A server cannot change its rack, so choose the plan with zones at the install.
 profile: server
 server: {holds: tables}
 plans:

@@ -10,6 +10,10 @@ links:
   - {title: Documentation, url: "https://kafka.apache.org/documentation/"}
   - {title: Image, url: "https://hub.docker.com/r/apache/kafka"}
 maintainer: Anywhere
+unmanaged:
+  rebuild: Not built yet for Standard and Large, whose controllers are dedicated. Three brokers that are their own controllers can be rebuilt.
+  growth: Small has no dedicated controllers, and cannot change to a bigger plan yet. Install Standard and copy the topics.
+  upkeep: The brokers delete and compact records by themselves. After an upgrade, raise the metadata version with kafka-features.sh.
 profile: server
 server: {holds: topics, member: broker}
 plans:

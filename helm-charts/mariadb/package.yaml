@@ -10,6 +10,9 @@ links:
   - {title: Documentation, url: "https://mariadb.com/docs/server"}
   - {title: Image, url: "https://hub.docker.com/_/mariadb"}
 maintainer: Anywhere
+unmanaged:
+  comparedRestore: Not built yet. A drill counts the restored rows, but has no figure from the backup to compare.
+  upkeep: InnoDB purges old rows and updates its statistics by itself.
 profile: server
 server:
   verbs: [probe, role, declare, export, import, count, write, read]

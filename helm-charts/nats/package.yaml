@@ -10,6 +10,12 @@ links:
   - {title: Documentation, url: "https://docs.nats.io"}
   - {title: Image, url: "https://hub.docker.com/_/nats"}
 maintainer: Anywhere
+unmanaged:
+  bindingLogins: Not built yet. Bound services share the main user.
+  comparedRestore: Not built yet. A drill counts the restored messages, but has no figure from the backup to compare.
+  rebuild: Not built yet. The portal does not replace the volume of a server.
+  growth: One server and a cluster store streams differently, so Small cannot change to a bigger plan. Install Standard and copy the streams.
+  upkeep: The server enforces the limits of its streams by itself.
 profile: server
 server:
   verbs: [probe, role, declare, export, import, count, write, read, leader]

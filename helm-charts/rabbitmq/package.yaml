@@ -10,6 +10,11 @@ links:
   - {title: Documentation, url: "https://www.rabbitmq.com/docs"}
   - {title: Image, url: "https://hub.docker.com/_/rabbitmq"}
 maintainer: Anywhere
+unmanaged:
+  bindingLogins: Not built yet. Bound services share the main user.
+  comparedRestore: Not built yet. A drill counts the restored definitions, but has no figure from the backup to compare. Messages are not backed up.
+  rebuild: Not built yet. The portal does not replace the volume of a server.
+  upkeep: The server compacts its queues by itself.
 profile: server
 server:
   shell: python3

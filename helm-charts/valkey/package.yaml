@@ -10,6 +10,11 @@ links:
   - {title: Commands, url: "https://valkey.io/commands/"}
   - {title: Image, url: "https://hub.docker.com/r/valkey/valkey"}
 maintainer: Anywhere
+unmanaged:
+  bindingLogins: Not built yet. Bound services share the main user.
+  comparedRestore: Not built yet. A drill counts the restored keys, but has no figure from the backup to compare.
+  growth: Small, Standard and Large follow each other. Cluster distributes the keys differently, so install it and copy them.
+  upkeep: The server expires keys and rewrites its files by itself.
 profile: server
 server: {type: redis, holds: keys}
 plans:

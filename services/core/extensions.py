@@ -28,10 +28,10 @@ if TYPE_CHECKING:
     from anywhere.operations.models import Operation
     from anywhere.operations.run import Run
     from catalog.models import Package, Version
+    from catalog.rules.guards import GuardRefusal
     from services.core.actions.service_choices import Choice
     from services.core.models import Service
     from services.core.operations.release.desired_release import DesiredRelease
-    from services.core.rules.apply.guards import GuardRefusal
 
 Function = TypeVar("Function")
 

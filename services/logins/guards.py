@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from catalog.rules.guards import GuardRefusal
 from catalog.rules.values import find
 from services.core.actions.service_choices import Choice
 from services.core.models import Service
-from services.core.rules.apply.guards import GuardRefusal
 from services.core.rules.values import logins
 from services.core.selectors.effective_values import merged, merged_values
 from services.logins import rules, selectors

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from catalog.rules.guards import GuardRefusal
 from catalog.rules.values import find
 from services.core.actions.service_choices import Choice
 from services.core.models import Service
-from services.core.rules.apply.guards import GuardRefusal
 from services.core.selectors.effective_values import merged
 from services.model_releases import selectors
 from services.model_releases.rules.traffic import without_sizes

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from catalog.models import Version
+from catalog.rules.guards import GuardRefusal
 from services.backups.selectors import archive_format
 from services.core.actions.service_choices import Choice
 from services.core.models import Service
-from services.core.rules.apply.guards import GuardRefusal
 from services.standbys import selectors
 
 CODE = "standby.archive_format"

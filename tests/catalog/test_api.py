@@ -120,7 +120,9 @@ def test_a_package_shows_the_version_asked_for(client, alice):
         "failover": "none",
         "failover_plans": [],
         "has_alert_rules": False,
+        "refused_plan_changes": {},
     }
+    assert older["capabilities"] == []
     assert client.get(f"{PACKAGES}web/?version=9.9.9").status_code == 404
     assert client.get(f"{PACKAGES}nothing/").status_code == 404
 

@@ -7919,6 +7919,10 @@ export interface components {
             /** @description The plans that have it. */
             failover_plans: string[];
             has_alert_rules: boolean;
+            /** @description For each plan that has any, the later plans to which a service cannot change. */
+            refused_plan_changes: {
+                [key: string]: string[];
+            };
         };
         /** @description A role in an organization. */
         MappedRole: {
@@ -8702,6 +8706,7 @@ export interface components {
             /** @description Return the README as sanitized HTML. */
             readonly readme_html: string;
             readonly management: components["schemas"]["Management"];
+            readonly capabilities: components["schemas"]["PackageCapability"][];
             readonly creates: string[];
             readonly requires: {
                 [key: string]: unknown;
@@ -8714,6 +8719,14 @@ export interface components {
             /** @description Return the notes to read before installing. */
             readonly notes: string;
             keywords: string[];
+        };
+        /** @description One part of what "managed" means for an engine. */
+        PackageCapability: {
+            name: string;
+            title: string;
+            is_managed: boolean;
+            /** @description What the package does, or why it does not. */
+            detail: string;
         };
         /** @description What a card of the catalogue shows. */
         PackageCard: {

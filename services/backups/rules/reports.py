@@ -8,10 +8,12 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 
+from catalog.rules.capabilities import HOLDS
+
 _SNAPSHOT = re.compile(
     r"snapshot ([0-9A-Za-z_-]{8,64}) (\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)[.0-9]*(Z|[+-]\d\d:\d\d) ([0-9]{1,18})"
 )
-_HOLDS = re.compile(r"Holds at least: ([0-9]{1,18}) ([a-z ]{1,40})")
+_HOLDS = re.compile(HOLDS + r"([0-9]{1,18}) ([a-z ]{1,40})")
 WARNING, MAX_WARNINGS = "Warning: ", 20
 
 

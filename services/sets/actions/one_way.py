@@ -10,10 +10,10 @@ from typing import Any
 
 from catalog.models import Version
 from catalog.rules import versions
+from catalog.rules.guards import version_numbers
 from catalog.rules.values import find, put
 from services.core.actions.service_choices import Choice, guard_problems
 from services.core.models import Service
-from services.core.rules.apply.guards import version_numbers
 from services.core.rules.values import conditions, sizes
 from services.core.selectors import effective_values
 

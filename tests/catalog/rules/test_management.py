@@ -10,6 +10,7 @@ from catalog.rules.management import Management, management_of
 from tests.support.bundled import definition_of
 
 CHARTS = Path(__file__).resolve().parents[3] / "helm-charts"
+SIZES = ["small", "standard", "large"]
 
 
 def read(chart: str, file: str) -> dict:
@@ -17,15 +18,16 @@ def read(chart: str, file: str) -> dict:
 
 
 @pytest.mark.parametrize(
-    ("chart", "expected"),
+    ("chart", "failover", "failover_plans", "refused"),
     [
-        ("postgresql", Management("scheduled", "automatic", ["standard", "large"], has_alert_rules=True)),
-        ("kafka", Management("scheduled", "automatic", ["standard", "large"], has_alert_rules=True)),
-        ("cassandra", Management("scheduled", "automatic", ["standard", "large", "zones"], has_alert_rules=True)),
-        ("jupyter", Management("scheduled", "none", [], has_alert_rules=True)),
+        ("postgresql", "automatic", ["standard", "large"], {}),
+        ("nats", "automatic", ["standard", "large"], {"small": ["standard", "large"]}),
+        ("cassandra", "automatic", [*SIZES[1:], "zones"], {size: ["zones"] for size in SIZES}),
+        ("jupyter", "none", [], {}),
     ],
 )
-def test_failover_is_claimed_only_for_the_plans_that_have_it(chart: str, expected: Management) -> None:
+def test_failover_and_growth_are_claimed_only_for_the_plans_that_have_them(chart, failover, failover_plans, refused):
+    expected = Management("scheduled", failover, failover_plans, has_alert_rules=True, refused_plan_changes=refused)
     definition = definition_of(chart)
     plans = [{"name": plan["name"], "values": read(chart, plan["values"])} for plan in definition["plans"]]
     assert management_of(definition, read(chart, "values.yaml"), plans) == expected

@@ -173,7 +173,7 @@ export function InstallForm(props: InstallFormProps): ReactElement {
             )}
             <NameBlock item={item} state={state} />
             <PlanBlock
-              plans={item.plans}
+              item={item}
               prices={prices}
               chosen={plan?.name ?? ''}
               isSize={source !== null}

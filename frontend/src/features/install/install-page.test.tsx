@@ -29,6 +29,7 @@ const item = {
   installs: 0,
   provider: { slug: 'anywhere', name: 'Anywhere' },
   plans: [plan('small', 'Small', true), plan('standard', 'Standard')],
+  management: { refused_plan_changes: {} },
   versions: [{ version: '1.0.0', app_version: '18.6', published_at: '2026-11-01T00:00:00Z', digest: 'sha256:00' }],
   readme_html: '',
   creates: [],

@@ -16,7 +16,14 @@ const item = {
   icon_url: '',
   version: '1.0.0',
   app_version: '4.3.1',
-  management: { backups: 'none', failover: 'automatic', failover_plans: ['small'], has_alert_rules: true },
+  management: {
+    backups: 'none',
+    failover: 'automatic',
+    failover_plans: ['small'],
+    has_alert_rules: true,
+    refused_plan_changes: {},
+  },
+  capabilities: [],
   license: 'Apache-2.0',
   installs: 0,
   provider: { slug: 'anywhere', name: 'Anywhere' },
@@ -94,6 +101,27 @@ test('it says what it is, its plans, what it creates and needs, and where it fit
   expect(await screen.findByText('No node has 1 GiB free')).toBeInTheDocument()
   expect(await violations()).toEqual([])
   expect(asked[0]?.body).toMatchObject({ package: 'kafka', plan: 'small', name: 'kafka-1' })
+})
+
+test('an engine says what is not managed, and a plan that cannot grow says so', async () => {
+  answer('get', 'catalog/packages/kafka/', {
+    ...item,
+    plans: [...item.plans, { ...item.plans[0], name: 'huge', title: 'Huge', summary: 'For much.' }],
+    management: { ...item.management, refused_plan_changes: { small: ['huge'] } },
+    capabilities: [{ name: 'tls', title: 'TLS', is_managed: false, detail: 'Use an Ingress.' }],
+  })
+  answer('post', 'organizations/tern/services/names/', {
+    suggested: 'kafka-1',
+    name: { available: true },
+    namespace: { suggested: 'kafka-1', exists: false },
+  })
+  answer('post', 'organizations/tern/preflight/', question('succeeded', { clusters: [] }), 202)
+  renderAt('/o/tern/catalogue/kafka')
+  const managed = await screen.findByRole('region', { name: managementTexts.title })
+  expect(managed).toHaveTextContent('TLS. Use an Ingress.')
+  expect(managed).not.toHaveTextContent('Backups.')
+  expect(screen.getByText('For trying. It cannot change to Huge later.')).toBeInTheDocument()
+  expect(screen.queryByText(/You can move to a bigger plan/)).not.toBeInTheDocument()
 })
 
 test('a package that needs a value names it instead of reporting an unfit cluster', async () => {

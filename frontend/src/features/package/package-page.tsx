@@ -16,6 +16,7 @@ import { type Destination, destinationOf } from '../../lib/destination'
 import { amounts } from '../../lib/format'
 import { useIsMaintainer } from '../../lib/is-maintainer'
 import { packageQuery, referenceOf } from '../../lib/packages'
+import { CAN_GROW, canAlwaysGrow, planSummary } from '../../lib/plans'
 import { useMayChange, useOrg } from '../../lib/session'
 import { versionsText } from '../../lib/software'
 import { ConformanceCard } from './components/conformance-card'
@@ -65,7 +66,7 @@ function Plans({ item }: { item: Package }): ReactElement {
     <section className="card">
       <header>
         <h2>Plans</h2>
-        {item.plans.length > 1 && <span className="faint small">You can move to a bigger plan later.</span>}
+        {canAlwaysGrow(item) && <span className="faint small">{CAN_GROW}</span>}
       </header>
       <table className="flat">
         <thead>
@@ -81,7 +82,7 @@ function Plans({ item }: { item: Package }): ReactElement {
             <tr key={plan.name}>
               <td>
                 <b>{plan.title}</b> {plan.recommended && <span className="tag brand">recommended</span>}
-                <div className="small dim">{plan.summary}</div>
+                <div className="small dim">{planSummary(item, plan)}</div>
               </td>
               <td data-l="CPU" className="right">
                 {amounts(plan.requests).cpu}

@@ -116,6 +116,9 @@ def show(
     for member in found["members"]:
         bound = f", bound to {', '.join(member['bound_to'])}" if member["bound_to"] else ""
         output.out.print(f"Installs {member['title']}: {member['package']} {member['version']}{bound}")
+    if capabilities := found.get("capabilities"):
+        managed = [(row["title"], "yes" if row["is_managed"] else "no", row["detail"]) for row in capabilities]
+        output.table(("CAPABILITY", "MANAGED", ""), managed, "")
     if result := found.get("conformance"):
         _show_conformance(result)
     if found["creates"]:

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from catalog.rules import guards
+from catalog.rules.guards import GuardRefusal
 from catalog.rules.values import find
-from services.core.rules.apply import guards, upgrades
-from services.core.rules.apply.guards import GuardRefusal
+from services.core.rules.apply import upgrades
 from services.core.rules.values import conditions
 
 

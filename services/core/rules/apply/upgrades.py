@@ -6,10 +6,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass
 from typing import Any
 
+from catalog.rules.guards import GuardRefusal, version_numbers
 from catalog.rules.ranges import is_in_range
 from catalog.rules.schema import properties
 from catalog.rules.values import find, keys_of, put
-from services.core.rules.apply.guards import GuardRefusal, version_numbers
 
 GUIDED_WAY = "Use Major upgrade in the service's settings, or: anywhere services upgrade."
 

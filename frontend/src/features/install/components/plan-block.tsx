@@ -1,7 +1,8 @@
 /** Plans side by side, as a native radio group. */
 import type { ReactElement } from 'react'
-import type { Plan, Price } from '../../../api/types'
+import type { Package, Plan, Price } from '../../../api/types'
 import { amounts } from '../../../lib/format'
+import { CAN_GROW, canAlwaysGrow, planSummary } from '../../../lib/plans'
 import { money, monthly, priceOf } from '../../../lib/prices'
 
 function Cost({ price, plan }: { price: Price | undefined; plan: Plan }): ReactElement | null {
@@ -10,13 +11,13 @@ function Cost({ price, plan }: { price: Price | undefined; plan: Plan }): ReactE
 }
 
 export function PlanBlock({
-  plans,
+  item,
   chosen,
   prices,
   isSize,
   onPlan,
 }: {
-  plans: Plan[]
+  item: Package
   prices: Price[]
   /** For an app, whose plans are only sizes and need no table. */
   isSize: boolean
@@ -26,9 +27,9 @@ export function PlanBlock({
   return (
     <fieldset className="block">
       <legend>{isSize ? 'Size' : 'Plan'}</legend>
-      {plans.length > 1 && !isSize && <p className="lead">You can move to a bigger plan later.</p>}
+      {canAlwaysGrow(item) && !isSize && <p className="lead">{CAN_GROW}</p>}
       <div className="plans">
-        {plans.map((plan) => (
+        {item.plans.map((plan) => (
           <label key={plan.name} className="opt">
             <input
               type="radio"
@@ -38,7 +39,7 @@ export function PlanBlock({
               onChange={() => onPlan(plan.name)}
             />
             <b>{plan.title}</b>
-            <p>{plan.summary}</p>
+            <p>{planSummary(item, plan)}</p>
             {!isSize && (
               <dl className="kv two">
                 <dt>CPU</dt>

@@ -11,21 +11,30 @@ export interface Concern {
 
 export function concernsOf({
   management,
+  capabilities,
   plans,
   scaling,
-}: Pick<Package, 'management' | 'plans' | 'scaling'>): Concern[] {
+}: Pick<Package, 'management' | 'capabilities' | 'plans' | 'scaling'>): Concern[] {
   const { backups, failover, failover_plans, has_alert_rules } = management
   const withFailover = plans.filter((plan) => failover_plans.includes(plan.name)).map((plan) => plan.title)
   const scalable = [...new Set(scaling.map((part) => part.title))]
-  return [
+  const ofEngine = capabilities.map(({ title, detail, is_managed }) => ({
+    name: title,
+    text: detail,
+    isManaged: is_managed,
+  }))
+  const ofOthers = [
     { name: 'Backups', text: texts.backups[backups], isManaged: backups !== 'none' },
     { name: 'Failover', text: texts.failover[failover](formatList(withFailover)), isManaged: failover === 'automatic' },
+    { name: 'Alerts', text: has_alert_rules ? texts.ownAlerts : texts.healthAlerts, isManaged: true },
+  ]
+  return [
+    ...(ofEngine.length > 0 ? ofEngine : ofOthers),
     {
       name: 'Scaling',
       text: scalable.length > 0 ? texts.scaling(formatList(scalable)) : texts.noScaling,
       isManaged: scalable.length > 0,
     },
-    { name: 'Alerts', text: has_alert_rules ? texts.ownAlerts : texts.healthAlerts, isManaged: true },
     { name: 'Updates', text: texts.updates, isManaged: true },
   ]
 }

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from services.core.rules.apply.guards import refusals
+from catalog.rules.guards import refusals
 
 
 def refused(rule: str, before: object, after: object) -> bool:
