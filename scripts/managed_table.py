@@ -7,7 +7,7 @@ from pathlib import Path
 
 from catalog.rules import definition, documents
 from catalog.rules.archive import ChartFiles
-from catalog.rules.capabilities import CAPABILITIES, Capability, capabilities_of
+from catalog.rules.capabilities import CAPABILITIES, YES, Capability, capabilities_of
 
 ROOT = Path(__file__).resolve().parents[1]
 PAGE = ROOT / "docs" / "reference" / "what-is-managed.md"
@@ -35,17 +35,21 @@ def engines() -> dict[str, list[Capability]]:
 
 
 def page(by_name: dict[str, list[Capability]]) -> str:
-    """Return the page: the table, what its rows mean, and the reason for each "no"."""
+    """Return the page: the table, what its rows mean, and the reason for each cell but "yes"."""
     lines = [INTRODUCTION, f"| | {' | '.join(by_name)} |", "|---" * (len(by_name) + 1) + "|"]
     for row in zip(*by_name.values(), strict=True):
-        cells = ["yes" if cell.is_managed else f"[no](#{name})" for name, cell in zip(by_name, row, strict=True)]
+        cells = [_cell(name, cell) for name, cell in zip(by_name, row, strict=True)]
         lines.append(f"| {row[0].title} | {' | '.join(cells)} |")
     lines += ["", *(f"- **{title}.** {meaning}" for title, meaning in CAPABILITIES.values())]
-    lines += ["", "## What is not managed"]
+    lines += ["", "## Limits and reasons"]
     for name, capabilities in by_name.items():
-        if reasons := [f"- **{cell.title}.** {cell.detail}" for cell in capabilities if not cell.is_managed]:
+        if reasons := [f"- **{cell.title}.** {cell.detail}" for cell in capabilities if cell.state != YES]:
             lines += ["", f"### {name}", "", *reasons]
     return "\n".join(lines) + "\n"
+
+
+def _cell(engine: str, capability: Capability) -> str:
+    return YES if capability.state == YES else f"[{capability.state.replace('_', ' ')}](#{engine})"
 
 
 if __name__ == "__main__":

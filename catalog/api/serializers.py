@@ -17,7 +17,7 @@ from catalog.api.conformance_serializers import ConformanceOut, PromisesOut
 from catalog.models import Listing, Package, PackageKind, PackageShareState, Version, VersionState
 from catalog.references import icon_url
 from catalog.rules import derive, readme
-from catalog.rules.capabilities import capabilities_of
+from catalog.rules.capabilities import STATES, capabilities_of
 from catalog.rules.management import BACKUP_KINDS, FAILOVER_MODES, management_of
 from catalog.rules.release_notes import MAX_CHARACTERS
 from catalog.search import facets
@@ -287,7 +287,7 @@ class PackageCapabilityOut(Out):
 
     name = serializers.CharField()
     title = serializers.CharField()
-    is_managed = serializers.BooleanField()
+    state = serializers.ChoiceField(choices=STATES)
     detail = serializers.CharField(help_text="What the package does, or why it does not.")
 
 

@@ -1,6 +1,6 @@
 """What "managed" means for an engine, and how much of it a package declares.
 
-An engine is a package that declares `conformance`. Its `unmanaged` gives the reason for each capability that it lacks.
+An engine is a package that declares `conformance`. Its `unmanaged` says what is missing of a capability, and why.
 """
 
 from __future__ import annotations
@@ -13,19 +13,20 @@ from catalog.rules.management import management_of
 from catalog.rules.values import find, holds, overlay
 
 CAPABILITIES = {  # title and meaning, by the key in `unmanaged`
-    "tls": ("TLS", "Certificates are generated and renewed."),
-    "users": ("Users", "You create users, change their access and delete them."),
-    "bindingLogins": ("Login per binding", "Each bound service has its own login, which ends with the binding."),
-    "rotation": ("Rotation", "A password is replaced while clients keep working."),
+    "tls": ("TLS", "Clients can connect with certificates that are generated and renewed."),
+    "users": ("Users", "You create and delete users, each with a level of access."),
+    "bindingLogins": ("Login per binding", "A web app or job that you bind gets its own login. Others share one."),
+    "rotation": ("Rotation", "A user's password is replaced while the bound services keep working."),
     "backups": ("Backups", "On a schedule and on demand, once there is a storage for them."),
     "comparedRestore": ("Compared restore", "A backup records what it holds, and a drill fails when less arrives."),
-    "failover": ("Failover", "Other servers take over from a lost one."),
-    "rebuild": ("Rebuild", "In every plan with failover, a member that lost its volume is rebuilt from the others."),
-    "growth": ("Bigger plans", "A service can change from each plan to every later one."),
+    "failover": ("Failover", "In the plans with several servers, the others take over from a lost one."),
+    "rebuild": ("Rebuild", "In every plan with failover, a member can be rebuilt from the others."),
+    "growth": ("Bigger plans", "A service can change from the smallest plan to bigger ones."),
     "upkeep": ("Upkeep", "Recurring maintenance runs on a schedule, and alerts when it is overdue."),
     "alerts": ("Alerts", "When it is unhealthy and, on a cluster with monitoring, by the package's own rules."),
 }
-NO_REASON = "The package declares none."
+STATES = YES, PARTLY, NO, NOT_NEEDED = "yes", "partly", "no", "not_needed"
+NO_REASON = "The package does not automate this."
 HOLDS = "Holds at least: "  # what an export prints before its count
 
 
@@ -35,7 +36,7 @@ class Capability:
 
     name: str
     title: str
-    is_managed: bool
+    state: str
     detail: str
 
 
@@ -47,31 +48,34 @@ def capabilities_of(
         return []
     management = management_of(definition, values, plans)
     with_failover = [plan for plan in plans if plan["name"] in management.failover_plans]
-    exports = [entry["hooks"] for entry in definition.get("volumeBackups", ()) if "hooks" in entry]
+    backups = [entry for entry in definition.get("volumeBackups", ()) if "unsupported" not in entry]
     rebuilt = [_has_rebuild(definition, overlay([values, plan["values"]])) for plan in with_failover]
-    is_managed = {
+    is_declared = {
         "tls": find(values, "tls.authority") is not None,
         "users": "users" in definition,
         "bindingLogins": bool(find(definition, "users.forBindings")),
         "rotation": "users" in definition,
         "backups": management.backups == "scheduled",
-        "comparedRestore": bool(exports) and all(map(_is_compared, exports)),
+        "comparedRestore": bool(backups) and all(_is_compared(entry.get("hooks", {})) for entry in backups),
         "failover": management.failover == "automatic",
         "rebuild": bool(rebuilt) and all(rebuilt),
-        "growth": not management.refused_plan_changes,
+        "growth": len(management.refused_plan_changes.get(plans[0]["name"], ())) < len(plans) - 1,
         "upkeep": any("upkeep" in procedure for procedure in definition.get("procedures", ())),
         "alerts": management.has_alert_rules,
     }
-    capabilities = []
-    for name, (title, meaning) in CAPABILITIES.items():
-        if not is_managed[name]:
-            detail = definition.get("unmanaged", {}).get(name, NO_REASON)
-        elif name == "failover":
-            detail = f"{meaning} Plans: {', '.join(plan['title'] for plan in with_failover)}."
-        else:
-            detail = meaning
-        capabilities.append(Capability(name, title, is_managed[name], detail))
-    return capabilities
+    details = {name: meaning for name, (_, meaning) in CAPABILITIES.items()}
+    details["failover"] = f"Automatic with {', '.join(plan['title'] for plan in with_failover)}."
+    limits = definition.get("unmanaged", {})
+    return [
+        _capability(name, details[name] if is_declared[name] else "", limits.get(name, "")) for name in CAPABILITIES
+    ]
+
+
+def _capability(name: str, declared: str, limit: str) -> Capability:
+    title, _ = CAPABILITIES[name]
+    if declared:
+        return Capability(name, title, PARTLY if limit else YES, f"{declared} {limit}".strip())
+    return Capability(name, title, NOT_NEEDED if limit.startswith("Not needed.") else NO, limit or NO_REASON)
 
 
 def _has_rebuild(definition: Mapping[str, Any], values: Mapping[str, Any]) -> bool:

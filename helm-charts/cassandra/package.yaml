@@ -12,7 +12,7 @@ links:
 maintainer: Anywhere
 unmanaged:
   comparedRestore: Not built yet. A drill counts the restored rows, but has no figure from the backup to compare.
-  growth: Small, Standard and Large follow each other. A server cannot change its rack, so choose the plan with zones at the install.
+  growth: A server cannot change its rack, so the plan with zones has to be chosen at the install.
 profile: server
 server: {holds: tables}
 plans:

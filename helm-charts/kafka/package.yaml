@@ -12,8 +12,9 @@ links:
 maintainer: Anywhere
 unmanaged:
   rebuild: Not built yet for Standard and Large, whose controllers are dedicated. Three brokers that are their own controllers can be rebuilt.
-  growth: Small has no dedicated controllers, and cannot change to a bigger plan yet. Install Standard and copy the topics.
-  upkeep: The brokers delete and compact records by themselves. After an upgrade, raise the metadata version with kafka-features.sh.
+  growth: Small can scale to three brokers, but cannot change to a plan with dedicated controllers yet.
+  upkeep: Not built yet. Once you will not roll an upgrade back, raise the metadata version with kafka-features.sh.
+  comparedRestore: Compacted topics are left out of the figure. Without backup.records, only the topics are counted.
 profile: server
 server: {holds: topics, member: broker}
 plans:

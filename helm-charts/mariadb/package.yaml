@@ -12,7 +12,9 @@ links:
 maintainer: Anywhere
 unmanaged:
   comparedRestore: Not built yet. A drill counts the restored rows, but has no figure from the backup to compare.
-  upkeep: InnoDB purges old rows and updates its statistics by itself.
+  upkeep: Not needed. InnoDB purges old rows and updates its statistics by itself.
+  rotation: The superuser's password is changed by hand.
+  backups: Users that were created by SQL are left out.
 profile: server
 server:
   verbs: [probe, role, declare, export, import, count, write, read]

@@ -14,8 +14,10 @@ unmanaged:
   bindingLogins: Not built yet. Bound services share the main user.
   comparedRestore: Not built yet. A drill counts the restored messages, but has no figure from the backup to compare.
   rebuild: Not built yet. The portal does not replace the volume of a server.
-  growth: One server and a cluster store streams differently, so Small cannot change to a bigger plan. Install Standard and copy the streams.
-  upkeep: The server enforces the limits of its streams by itself.
+  growth: One server and a cluster store streams differently, so Small cannot change to a bigger plan. Install Standard, and copy the streams with nats stream backup and restore.
+  upkeep: Not needed. The server enforces the limits of its streams by itself.
+  failover: That holds for streams with three replicas.
+  backups: Of streams in memory, only the settings are backed up.
 profile: server
 server:
   verbs: [probe, role, declare, export, import, count, write, read, leader]

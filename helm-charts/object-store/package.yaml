@@ -14,10 +14,11 @@ unmanaged:
   tls: Not built yet. Inside the cluster it speaks HTTP. For clients outside, use an Ingress with a certificate.
   users: Users are declared in the values, under users. The Access tab does not manage them yet.
   bindingLogins: Not built yet. Bound services share the first user.
-  rotation: Not built yet. Declare a second user, move the clients to it, and remove the first.
+  rotation: Not built yet. A key lasts as long as its user.
   comparedRestore: Not built yet. A drill counts the restored objects, but has no figure from the backup to compare.
   growth: Small keeps one copy of each object, and cannot change to a bigger plan yet. Install Standard and copy the objects.
-  upkeep: Not built yet. After the power failure of a node, run the procedure Repair.
+  upkeep: Not built yet. Run the procedure Repair after a power failure or the loss of a volume server, and Rebalance after growth.
+  backups: Earlier versions of objects, and the policies and lifecycle rules of buckets, are left out.
 plans:
   - {name: small, title: Small, summary: "One server: a tenth of a core, 384 MiB of memory, 10 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "Eleven small pods, 100 GiB of disk on each of three volume servers, two copies of every object. One machine may be lost.", values: plans/standard.yaml}

@@ -12,7 +12,7 @@ links:
 maintainer: Anywhere
 unmanaged:
   comparedRestore: A restore replays the archive to a moment, for which there is no exact count. pgBackRest verifies the checksums, and a drill counts the rows.
-  upkeep: The server vacuums and analyzes its tables by itself.
+  upkeep: Not needed. The server vacuums and analyzes its tables by itself.
 plans:
   - {name: small, title: Small, summary: "A tenth of a core, 256 MiB of memory, 5 GiB of disk. For trying things out and small applications.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "Three servers, each 1 core, 2 GiB of memory, 50 GiB of disk. Each commit is on two of them, so one can fail.", values: plans/standard.yaml}

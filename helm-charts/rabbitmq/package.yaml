@@ -12,9 +12,11 @@ links:
 maintainer: Anywhere
 unmanaged:
   bindingLogins: Not built yet. Bound services share the main user.
-  comparedRestore: Not built yet. A drill counts the restored definitions, but has no figure from the backup to compare. Messages are not backed up.
+  comparedRestore: Not built yet. A drill counts the restored definitions, but has no figure from the backup to compare.
   rebuild: Not built yet. The portal does not replace the volume of a server.
-  upkeep: The server compacts its queues by itself.
+  upkeep: Not built yet. After restarts, run the procedure that rebalances the queues.
+  backups: They hold the definitions, and no messages.
+  failover: That holds for quorum queues and streams.
 profile: server
 server:
   shell: python3

@@ -13,8 +13,9 @@ maintainer: Anywhere
 unmanaged:
   bindingLogins: Not built yet. Bound services share the main user.
   comparedRestore: Not built yet. A drill counts the restored keys, but has no figure from the backup to compare.
-  growth: Small, Standard and Large follow each other. Cluster distributes the keys differently, so install it and copy them.
-  upkeep: The server expires keys and rewrites its files by itself.
+  growth: Cluster distributes the keys differently, so it has to be chosen at the install.
+  upkeep: Not needed. The server expires keys and rewrites its files by itself.
+  rotation: The servers' internal passwords stay.
 profile: server
 server: {type: redis, holds: keys}
 plans:

@@ -208,6 +208,7 @@ SPECTACULAR_SETTINGS = {
         "DeploymentStateEnum": "services.builds.api.serializers.STATES",
         "DeploymentTriggerEnum": "services.builds.api.serializers.TRIGGERS",
         "DifferenceStateEnum": "services.healing.api.views.STATES",
+        "CapabilityStateEnum": "catalog.rules.capabilities.STATES",
         "FailoverStateEnum": "catalog.rules.management.FAILOVER_MODES",
         "MailSecurityEnum": "anywhere.accounts.models.MailSecurity",
         "ModelStageEnum": "services.model_releases.models.ModelStage",

@@ -5,7 +5,7 @@ import pytest
 from catalog.rules.capabilities import NO_REASON, capabilities_of
 from catalog.rules.conformance import content_of
 from scripts import managed_table
-from tests.support.bundled import CHARTS, definition_of
+from tests.support.bundled import CHARTS
 
 PLANS = [{"name": name, "title": name, "values": {"replicas": count}} for name, count in (("s", 1), ("m", 3), ("l", 5))]
 FAILOVER = {"failover": [{"when": {"path": "replicas", "above": 1}, "mode": "automatic"}]}
@@ -17,10 +17,28 @@ def engines():
     return managed_table.engines()
 
 
-def test_a_bundled_engine_gives_a_reason_for_exactly_what_it_lacks(engines):
+def test_a_bundled_engine_gives_a_reason_for_what_it_lacks(engines):
     assert engines.keys() == {path.parent.name for path in CHARTS.glob("*/conformance.json")}
-    lacking = {name: {cell.name for cell in cells if not cell.is_managed} for name, cells in engines.items()}
-    assert lacking == {name: set(definition_of(name).get("unmanaged", ())) for name in engines}
+    cells = [(name, cell) for name, cells in engines.items() for cell in cells]
+    assert [(name, cell.name) for name, cell in cells if cell.detail == NO_REASON] == []
+    assert [(name, cell.name) for name, cell in cells if cell.state != "no" and "Not built" in cell.detail] == []
+
+
+@pytest.mark.parametrize(
+    ("engine", "capability", "state"),
+    [
+        ("postgresql", "tls", "yes"),
+        ("postgresql", "backups", "yes"),
+        ("postgresql", "alerts", "yes"),
+        ("postgresql", "upkeep", "not_needed"),
+        ("cassandra", "upkeep", "yes"),
+        ("rabbitmq", "backups", "partly"),
+        ("valkey", "growth", "partly"),
+        ("nats", "growth", "no"),
+    ],
+)
+def test_a_cell_follows_from_the_declaration_and_its_stated_limit(engines, engine, capability, state):
+    assert {cell.name: cell.state for cell in engines[engine]}[capability] == state
 
 
 def test_the_manual_has_the_current_table(engines):
@@ -31,7 +49,7 @@ def test_the_manual_has_the_current_table(engines):
     ("declared", "expected"),
     [
         ({}, {"growth"}),
-        ({"guards": [{"path": "replicas", "rule": "no-change", "when": {"path": "replicas", "equals": 3}}]}, set()),
+        ({"guards": [{"path": "replicas", "rule": "no-change", "when": {"path": "replicas", "equals": 1}}]}, set()),
         ({"users": {}}, {"growth", "users", "rotation"}),
         ({"users": {"forBindings": True}}, {"growth", "users", "rotation", "bindingLogins"}),
         (FAILOVER | {"rebuild": [{"when": {"path": "replicas", "equals": 3}}]}, {"growth", "failover"}),
@@ -44,8 +62,8 @@ def test_the_manual_has_the_current_table(engines):
 )
 def test_only_what_is_declared_is_managed(declared, expected):
     cells = capabilities_of({"conformance": {}, **declared}, {}, PLANS)
-    assert {cell.name for cell in cells if cell.is_managed} == expected
-    assert {cell.detail for cell in cells if not cell.is_managed} == {NO_REASON}
+    assert {cell.name for cell in cells if cell.state == "yes"} == expected
+    assert {cell.detail for cell in cells if cell.state == "no"} == {NO_REASON}
 
 
 def test_a_reason_does_not_outdate_the_conformance_result_and_the_next_key_does():

@@ -108,7 +108,7 @@ test('an engine says what is not managed, and a plan that cannot grow says so', 
     ...item,
     plans: [...item.plans, { ...item.plans[0], name: 'huge', title: 'Huge', summary: 'For much.' }],
     management: { ...item.management, refused_plan_changes: { small: ['huge'] } },
-    capabilities: [{ name: 'tls', title: 'TLS', is_managed: false, detail: 'Use an Ingress.' }],
+    capabilities: [{ name: 'tls', title: 'TLS', state: 'no', detail: 'Use an Ingress.' }],
   })
   answer('post', 'organizations/tern/services/names/', {
     suggested: 'kafka-1',

@@ -117,7 +117,7 @@ def show(
         bound = f", bound to {', '.join(member['bound_to'])}" if member["bound_to"] else ""
         output.out.print(f"Installs {member['title']}: {member['package']} {member['version']}{bound}")
     if capabilities := found.get("capabilities"):
-        managed = [(row["title"], "yes" if row["is_managed"] else "no", row["detail"]) for row in capabilities]
+        managed = [(row["title"], row["state"].replace("_", " "), row["detail"]) for row in capabilities]
         output.table(("CAPABILITY", "MANAGED", ""), managed, "")
     if result := found.get("conformance"):
         _show_conformance(result)

@@ -18,10 +18,10 @@ export function concernsOf({
   const { backups, failover, failover_plans, has_alert_rules } = management
   const withFailover = plans.filter((plan) => failover_plans.includes(plan.name)).map((plan) => plan.title)
   const scalable = [...new Set(scaling.map((part) => part.title))]
-  const ofEngine = capabilities.map(({ title, detail, is_managed }) => ({
+  const ofEngine = capabilities.map(({ title, detail, state }) => ({
     name: title,
     text: detail,
-    isManaged: is_managed,
+    isManaged: state !== 'no',
   }))
   const ofOthers = [
     { name: 'Backups', text: texts.backups[backups], isManaged: backups !== 'none' },
