@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from copy import deepcopy
 from typing import Any
 
-from catalog.rules import clients, documents, pages, profile, validation
+from catalog.rules import clients, documents, pages, profile, upkeep, validation
 from catalog.rules.archive import ChartFiles
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.ranges import is_in_range
@@ -202,6 +202,7 @@ def inconsistencies(
     found += _role_problems(definition)
     found += _probe_problems(definition)
     found += _upgrade_problems(definition)
+    found += upkeep.problems(definition)
     found += pages.problems(definition)
     found += clients.problems(definition)
     for plan in plans:
@@ -256,6 +257,8 @@ def _paths_of(part: str, entry: Mapping[str, Any]) -> list[str | None]:
         return NAMED_VALUE.findall(" ".join([*entry.get("command", ()), entry.get("path", ""), entry.get("host", "")]))
     if part == "pages":  # here `path` is a URL path
         return NAMED_VALUE.findall(entry.get("path", ""))
+    if part == "procedures":
+        return [condition["path"] for condition in conditions(entry.get("upkeep", {}).get("when"))]
     if part == "endpoints":
         return [(entry.get("forward") or {}).get("nodes")]
     if part == "role":

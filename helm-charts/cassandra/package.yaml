@@ -95,7 +95,14 @@ upgrades:
 procedures:
   - name: repair
     title: Repair
-    summary: Compares and synchronizes the replicas of every row, one server at a time. Usually run weekly; required after a server was unavailable for more than three hours.
+    summary: Compares and synchronizes the replicas of every row, one server at a time. Without it, deleted rows can come back.
+    upkeep:
+      schedule: "0 3 * * 7"  # tombstones are kept for ten days
+      when: {path: replicas, above: 1}
+      afterAbsence:  # for which the other servers have kept no hints
+        - {when: {path: settings.extra.hinted_handoff_enabled, equals: false}, longerThan: 0s}
+        - {when: {path: settings.extra.hinted_handoff_enabled, equals: "false"}, longerThan: 0s}
+        - {path: settings.extra.max_hint_window, longerThan: 3h}
     steps:
       - {title: "Repair the primary ranges of {pod}", pods: each, component: server, container: cassandra, command: [bash, /settings/ring.sh, repair], timeoutSeconds: 86400}
   - name: backup

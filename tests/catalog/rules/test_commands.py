@@ -19,6 +19,11 @@ def command(**more: Any) -> dict[str, Any]:
     return {"title": "Move", "pods": "each", "command": ["move"], **more}
 
 
+def regular(**upkeep: Any) -> dict[str, Any]:
+    """Return a procedure with upkeep."""
+    return {"name": "repair", "upkeep": {"schedule": "0 3 * * 7", **upkeep}}
+
+
 def wrong(**definition: Any) -> list[str]:
     """Return the errors in a definition."""
     return inconsistencies({"nodes": NODES, **definition}, VALUES, SCHEMA, [])
@@ -43,6 +48,10 @@ def test_a_consistent_definition_has_no_problems():
 @pytest.mark.parametrize(("definition", "named"), [
     ({"procedures": [{"steps": [command(component="boss")]}]}, "boss"),
     ({"procedures": [{"steps": [command(pods="leaving")]}]}, "leaving"),
+    ({"procedures": [regular() | {"danger": "Slow."}]}, "repair danger"),
+    ({"procedures": [regular(), {"name": "repair"}]}, "repair name"),
+    ({"procedures": [regular(when={"path": "nowhere", "above": 1})]}, "procedures nowhere"),
+    *(({"procedures": [regular(schedule=text)]}, "cron") for text in ("", "* * * * *", "0 3 30 2 *", "0 0 3 * * 7")),
     ({"upgrades": [{"path": "version", "from": "1", "to": "2", "after": [command(pods="staying")]}]}, "staying"),
     ({"upgrades": [{"path": "version", "from": "old", "to": "2"}]}, "old"),
     ({"upgrades": [{"path": "nowhere", "from": "1", "to": "2"}]}, "upgrades nowhere"),

@@ -9,9 +9,15 @@ from catalog.rules.values import holds
 
 
 def offered(definition: Mapping[str, Any], values: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Return [{name, title, summary, danger}] of the procedures that the values allow."""
+    """Return [{name, title, summary, danger, upkeep}] of the procedures that the values allow; `upkeep` may be None."""
     return [
-        {"name": p["name"], "title": p["title"], "summary": p["summary"], "danger": p.get("danger", "")}
+        {
+            "name": p["name"],
+            "title": p["title"],
+            "summary": p["summary"],
+            "danger": p.get("danger", ""),
+            "upkeep": p.get("upkeep"),
+        }
         for p in definition.get("procedures") or []
         if holds({"when": p.get("showIf")}, values)
     ]

@@ -66,7 +66,7 @@ def test_procedures_are_offered_as_the_values_allow():
         "repair",
     ]
     assert procedures.offered(definition, {"backup": {"enabled": False}}) == [
-        {"name": "repair", "title": "Repair", "summary": "Mends.", "danger": "Slow."}
+        {"name": "repair", "title": "Repair", "summary": "Mends.", "danger": "Slow.", "upkeep": None}
     ]
     assert procedures.steps_of(definition, {}, "repair") == steps and procedures.steps_of(definition, {}, "x") == []
 
