@@ -125,6 +125,7 @@ VALUE_STEPS: Point[Callable[[Run, Gateways, Service], bool]] = Point(
 BEFORE_APPLY: Point[Callable[[Run, Gateways, Service], None]] = Point(
     "services.model_releases.operations.prepare.renew_pull_secret",
     "services.policies.kinds.idle.follow_values",
+    "services.policies.kinds.upkeep.follow_package",
     "services.runs.operations.handlers.save_before_apply",
     "services.backups.operations.methods.volumes.fill_volumes",
     "services.backups.operations.before_changes.before_upgrade",

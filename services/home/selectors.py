@@ -61,6 +61,11 @@ def everything(organization: Organization) -> list[Item]:
             "failing backups",
             f"{home}/backups",
         ),
+        *_bounded(
+            _from_alerts(organization, "upkeep.overdue", "upkeep_overdue", "Open upkeep", "settings/availability"),
+            "services with overdue upkeep",
+            f"{home}/services",
+        ),
         *_bounded(_without_backups(organization), "services without backups", f"{home}/backups"),
         *_nobody_notified(organization),
     ]

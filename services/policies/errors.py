@@ -93,6 +93,17 @@ def limit_too_low(size: str) -> InvalidPolicy:
     return invalid("limit", f"The limit must be above the present size, {size}.")
 
 
+def unknown_upkeep(service: str, known: Iterable[str]) -> InvalidPolicy:
+    """Return the error with the procedures that the package declares as upkeep."""
+    names = ", ".join(known)
+    return invalid("procedure", f"Choose one of: {names}." if names else f"The version of {service} has no upkeep.")
+
+
+def upkeep_stays() -> PolicyConflict:
+    """Return the error for removing the policy `upkeep`."""
+    return PolicyConflict("Upkeep comes with the package and cannot be removed. Turn its schedule off instead.")
+
+
 def no_idle_limit() -> InvalidPolicy:
     """Return the error for adding the policy `idle` by hand."""
     return InvalidPolicy("This policy follows the service's values. Set the idle limit there, if its package has one.")

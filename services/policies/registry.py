@@ -93,6 +93,10 @@ class PolicyKind(ABC):
         """Return the spec to store; raise InvalidPolicy when it does not suit the service."""
         return spec
 
+    def check_removal(self) -> None:
+        """Raise PolicyConflict when people cannot remove a policy of this kind."""
+        return
+
     def key(self, spec: Spec) -> str:
         """Return what tells the service's policies of this kind apart; by default it has only one."""
         return ""
@@ -101,9 +105,13 @@ class PolicyKind(ABC):
         """Return what a form for this kind can offer; None when the kind does not apply to the service."""
         return {}
 
-    def next_runs(self, spec: Spec, now: datetime) -> list[datetime]:
+    def next_runs(self, service: Service, spec: Spec, now: datetime) -> list[datetime]:
         """Return the next times at which it acts, if they are known."""
         return []
+
+    def completed_at(self, policy: Policy) -> datetime | None:
+        """Return when its regular work was last done in full, if it has any."""
+        return None
 
     def withdraw(self, situation: Situation) -> Decision | None:
         """Return how to take a removed policy out of the cluster; None when nothing of it is there."""

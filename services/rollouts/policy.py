@@ -37,7 +37,7 @@ class Updates(PolicyKind):
             raise already_there("Install the versions that the publisher rolls out")
         return spec
 
-    def next_runs(self, spec: Spec, now: datetime) -> list[datetime]:
+    def next_runs(self, service: Service, spec: Spec, now: datetime) -> list[datetime]:
         """Return when the window opens next, unless it is open."""
         return [] if windows.is_open(spec["window"], now) else [windows.next_opening(spec["window"], now)]
 

@@ -59,6 +59,38 @@ def test_a_schedule_from_the_page_scales_and_one_from_the_command_line_suspends(
     assert seat.troubles == []
 
 
+def test_upkeep_is_changed_on_the_page_and_by_the_command_line(
+    api: Api, portal: Portal, sit: Callable[..., Seat], tmp_path: Path
+) -> None:
+    org, aw = api.organization("upkeep"), CommandLine(portal, tmp_path)
+    api.practice(org, "try")
+    installed = aw.json(
+        "--org", org, "install", "cassandra", "rows", "--cluster", "try", "--set", "replicas=3", "--wait"
+    )
+    assert "Last complete repair: none yet." in aw.run("--org", org, "policies", "list", "rows")
+    seat = sit(width=360)
+    page = seat.open(f"/o/{org}/services/{installed['subject']['id']}/settings/availability")
+    card = page.get_by_role("region", name="Upkeep")
+    expect(card).to_contain_text("Repair at 03:00 on Sunday (UTC)")
+    card.get_by_role("button", name="Change").click()
+    page.get_by_label("Schedule", exact=True).select_option("custom")
+    page.get_by_label("Wed", exact=True).check()
+    expect(page.get_by_role("dialog")).to_contain_text("Wednesday")
+    assert seat.overflow() <= 0 and seat.violations("dark") == []
+    page.get_by_label("Schedule", exact=True).select_option("off")
+    page.get_by_role("button", name="Save").click()
+    expect(card).to_contain_text("Repair is turned off")
+
+    schedule = ("--org", org, "policies", "schedule", "rows")
+    aw.run(*schedule, "repair", f"{datetime.now(UTC) + timedelta(seconds=60):%M %H} * * *", "--time-zone", "UTC")
+    expect(card).not_to_contain_text("none yet", timeout=WAIT)
+    assert seat.overflow() <= 0 and seat.violations("light") == []
+    assert aw.json(*schedule, "repair", "off")["next_runs"] == []
+    assert "03:00 on Sunday (UTC)" in aw.run(*schedule, "repair", "default")
+    aw.run(*schedule, "restore", "0 3 * * 0", code=2)
+    assert seat.troubles == []
+
+
 def test_scaling_by_load_and_disk_growth_are_set_on_the_page(api: Api, sit: Callable[..., Seat]) -> None:
     org = api.organization("autoscaling")
     service = api.finished(api.install(org, "spark", "jobs", api.practice(org, "try")))["subject"]["id"]

@@ -50,6 +50,7 @@ from services.core.operations.release import binding, desired_release, ownership
 from services.core.operations.release.live_objects import read_live_objects
 from services.core.rules.values import found_secrets
 from services.core.selectors import effective_values, free_names
+from services.policies.kinds import upkeep
 
 STEPS = (("read", "Read the release"), ("chart", "Find the chart"), ("own", "Adopt the release"))
 MAX_TRIALS = 20  # renderings to find out how large integers were given
@@ -203,6 +204,7 @@ def _save(
             if not former.was_ever_applied:  # it only stood for these backups
                 former.delete()
         save_revision(run, service)
+        upkeep.follow_package(run, gateways, service)
         detail = {"cluster": cluster.name, "namespace": release.namespace, "operation": str(run.operation.pk)}
         write_audit(cluster.organization, run.operation.requested_by, "service.adopt", service, detail)
         set_owner(gateways.kubernetes, release, str(service.pk))

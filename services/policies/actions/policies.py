@@ -61,6 +61,7 @@ def continue_policy(policy: Policy, user: User) -> Policy:
 def remove(policy: Policy, user: User) -> None:
     """Remove a policy; the values that it chose stay. One that may have objects in the cluster leaves by the sweep."""
     row = _lock(policy)
+    registry.kinds()[row.kind].check_removal()
     row.is_leaving = True
     _save(row, user, "service.remove_policy")
     if not registry.kinds()[row.kind].acts_in_cluster:

@@ -72,7 +72,7 @@ class PolicyPreviewOut(Out):
     @extend_schema_field(serializers.ListField(child=serializers.DateTimeField()))
     def get_next_runs(self, policy: Policy) -> list[datetime]:
         """Return the next times at which it acts; none when it acts on what it observes."""
-        return registry.kinds()[policy.kind].next_runs(policy.spec, timezone.now())
+        return registry.kinds()[policy.kind].next_runs(policy.service, policy.spec, timezone.now())
 
 
 class PolicyOut(PolicyPreviewOut):
@@ -87,6 +87,11 @@ class PolicyOut(PolicyPreviewOut):
     is_leaving = serializers.BooleanField(help_text="It was removed, and is being taken out of the cluster.")
     is_yielding = serializers.SerializerMethodField()
     last_action = serializers.SerializerMethodField()
+    completed_at = serializers.SerializerMethodField()
+
+    def get_completed_at(self, policy: Policy) -> datetime | None:
+        """Return, for upkeep, when its procedure last succeeded, also at a person's request."""
+        return registry.kinds()[policy.kind].completed_at(policy)
 
     def get_is_yielding(self, policy: Policy) -> bool:
         """Return whether it leaves a person's choice alone for now; continuing it ends that."""

@@ -72,7 +72,7 @@ class Schedule(PolicyKind):
         """Return the actions that can be scheduled."""
         return {"actions": [*(["scale"] if components.components(service) else []), "suspend", "resume"]}
 
-    def next_runs(self, spec: Spec, now: datetime) -> list[datetime]:
+    def next_runs(self, service: Service, spec: Spec, now: datetime) -> list[datetime]:
         """Return the next three runs."""
         return cron.next_runs(spec["cron"], spec["time_zone"], now, 3)
 

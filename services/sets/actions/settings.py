@@ -40,15 +40,16 @@ def save_settings(user: User, target: SetTarget, row: Installed, *, is_running: 
 def _save_policies(user: User, service: Service, spec: ServiceSpec, is_running: bool) -> Iterator[tuple[Any, Any]]:
     """Add, change and remove policies, and yield what each did before and does now."""
     kinds, rows, declared = registry.kinds(), installed.own_policies(service), list(spec.policies)
-    if "healing" not in dict(declared) and any(row.kind == "healing" for row in rows):
-        declared.append(("healing", installed.default_healing()))
     if "updates" in dict(declared) and hasattr(service, "update_choice"):  # the other form of the same setting
         service.update_choice.delete()
     like = _as_described(service, spec) if spec.policies else service
     pairs = [(kind, fields, _take(rows, kind, fields)) for kind, fields in declared]
-    for obsolete in rows:
-        policies.remove(obsolete, user)
-        yield kinds[obsolete.kind].describe(service, obsolete.spec), None
+    for unlisted in rows:
+        if default := installed.default_spec(unlisted):
+            pairs.append((unlisted.kind, default, unlisted))
+        else:
+            policies.remove(unlisted, user)
+            yield kinds[unlisted.kind].describe(service, unlisted.spec), None
     for number, (kind, fields, row) in enumerate(pairs):
         with errors_at(str(number), instead_of="spec."):
             if row is None:

@@ -51,7 +51,7 @@ def _settings(service: Service, base: Mapping[str, Any]) -> dict[str, Any]:
     policies = [
         {"kind": row.kind, **{key: value for key, value in row.spec.items() if value not in ("", None)}}
         for row in installed.own_policies(service)
-        if (row.kind, row.spec) != ("healing", installed.default_healing())
+        if row.spec != installed.default_spec(row)
     ]
     settings = {"labels": service.labels, "bindings": bound, "values": values, "policies": policies}
     return _given(settings | {"deletionProtection": service.deletion_protection})

@@ -11,6 +11,7 @@ from django.db.models import Prefetch, QuerySet
 from anywhere.accounts.models import Organization
 from catalog.models import Version
 from catalog.rules import stack as stack_rules
+from catalog.rules.upkeep import declared as declared_upkeep
 from services.core.models import Service, ServiceState, Stack
 from services.core.rules.network.connection import binding_secret
 from services.core.rules.stacks import member_name
@@ -18,6 +19,7 @@ from services.core.selectors import stack_details
 from services.core.selectors.name_suggestions import namespace_for
 from services.policies import selectors as policies
 from services.policies.api.serializers import read_spec
+from services.policies.kinds import upkeep
 from services.policies.models import Override, Policy
 from services.sets.rules.places import place
 from services.sets.rules.targets import ALONE, SetTarget
@@ -92,14 +94,21 @@ def stack_values(stack: Version, name: str, versions: Mapping[str, Version]) -> 
 
 
 def own_policies(service: Service) -> list[Policy]:
-    """Return the policies that a document lists: `idle` follows from the values."""
+    """Return the policies that a document lists: `idle` follows from the values, and upkeep leaves with its version."""
     rows = [row for row in service.policies.all() if not row.is_leaving and row.kind != "idle"]
+    rows = [row for row in rows if row.kind != "upkeep" or row.key in declared_upkeep(service.version.definition)]
     return sorted(rows, key=lambda row: (row.kind, row.key))
 
 
+def default_spec(policy: Policy) -> dict[str, Any] | None:
+    """Return the spec that a policy has when a document does not list it; None if it is removed then."""
+    if policy.kind == "upkeep":
+        return upkeep.default_spec(policy.key)
+    return _default_healing() if policy.kind == "healing" else None
+
+
 @cache
-def default_healing() -> dict[str, Any]:
-    """Return the spec of the policy that every service has."""
+def _default_healing() -> dict[str, Any]:
     return read_spec("healing", {})
 
 

@@ -1,4 +1,4 @@
-"""Reports, consoles, TLS and a forward. The tests run in order on one Kafka and one Cassandra."""
+"""Reports, consoles, TLS, a forward and upkeep. The tests run in order on one Kafka and one Cassandra."""
 
 from __future__ import annotations
 
@@ -6,17 +6,24 @@ import json
 import secrets
 import subprocess
 import sys
+import time
 from contextlib import contextmanager
 
 import pytest
+from cassandra import ConsistencyLevel
+from cassandra.auth import PlainTextAuthProvider
+from cassandra.cluster import EXEC_PROFILE_DEFAULT, Cluster, ExecutionProfile
+from cassandra.policies import WhiteListRoundRobinPolicy
 
 from tests.cluster.charts.cassandra_client import CHEAP
 from tests.cluster.charts.certificates import serial
-from tests.cluster.path.commands import SMALL, done, forget, forwarded, rows
+from tests.cluster.path.commands import SMALL, binding, done, forget, forwarded, rows
 from tests.cluster.path.console_access import assert_closed
 from tests.support.console import ConsolePerson
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("access"), pytest.mark.images("cassandra")]
+# The second setting lets a client sign in while one of two servers is off.
+WITHOUT_HINTS = {"hinted_handoff_enabled": False, "auth_read_consistency_level": "LOCAL_ONE"}
 READ_THREE = """. /etc/kafka/settings/admin.sh; seq 10 | kafka console-producer --topic orders
 kafka console-consumer --topic orders --group 'the shop' --from-beginning --max-messages 3"""
 
@@ -43,7 +50,9 @@ def kafka(aw, kubectl):
 @pytest.fixture(scope="module")
 def cassandra(aw, kubectl, tmp_path_factory):
     values = tmp_path_factory.mktemp("cassandra") / "values.json"
-    values.write_text(json.dumps({"settings": CHEAP["settings"]}))
+    values.write_text(
+        json.dumps({"settings": CHEAP["settings"] | {"extra": WITHOUT_HINTS}, "resources": CHEAP["resources"]})
+    )
     with installed(aw, kubectl, "cassandra", "--plan", "small", "--values", str(values)) as name:
         yield name
 
@@ -110,3 +119,60 @@ def test_the_shown_cassandra_snippet_works_through_the_forward(aw, portal, cassa
             [sys.executable, "-c", program], cwd=tmp_path, capture_output=True, text=True, timeout=120, check=False
         )
     assert result.stdout == "['dc1']\n", result.stderr
+
+
+def test_a_row_deleted_while_a_server_was_off_stays_deleted_since_the_portal_repairs(aw, kubectl, cassandra):
+    """The table `control` loses its tombstone before the repair, and shows what happens without one."""
+    tables = ("repaired", "control")
+
+    def execute(level, *statements):
+        first = [kubectl("-n", cassandra, "get", "pod", f"{cassandra}-0", "-o", "jsonpath={.status.podIP}")]
+        secret = binding(kubectl, cassandra, f"{cassandra}-binding")
+        profile = ExecutionProfile(WhiteListRoundRobinPolicy(first), consistency_level=level, request_timeout=60)
+        with Cluster(
+            first,
+            auth_provider=PlainTextAuthProvider(secret["username"], secret["password"]),
+            execution_profiles={EXEC_PROFILE_DEFAULT: profile},
+            connect_timeout=60,
+            control_connection_timeout=60,
+        ) as cluster:
+            session = cluster.connect("app")
+            return [sorted(row.id for row in session.execute(statement)) for statement in statements]
+
+    def nodetool(server, *arguments):
+        return kubectl(
+            "-n", cassandra, "exec", f"{cassandra}-{server}", "-c", "cassandra", "--", "nodetool", *arguments
+        )
+
+    def purge_tombstones(table, *servers):
+        execute(ConsistencyLevel.ONE, f"ALTER TABLE {table} WITH gc_grace_seconds = 1")
+        time.sleep(2)
+        for server in servers:
+            nodetool(server, "flush", "app", table)
+            nodetool(server, "compact", "app", table)
+
+    def upkeep():
+        (policy,) = (row for row in aw.json("policies", "list", cassandra)["policies"] if row["kind"] == "upkeep")
+        return policy
+
+    assert upkeep()["next_runs"] == [] and "not running" in nodetool(0, "statushandoff")
+    execute(ConsistencyLevel.ALL, *(f"CREATE TABLE {table} (id int PRIMARY KEY)" for table in tables))
+    aw.run("services", "scale", cassandra, "2", "--wait", seconds=900)
+    assert len(upkeep()["next_runs"]) == 3
+    execute(ConsistencyLevel.ALL, *(f"INSERT INTO {table} (id) VALUES ({key})" for table in tables for key in (1, 2)))
+    aw.wait_for(lambda: not upkeep()["note"], 120, "the policy has seen both servers")
+
+    kubectl("-n", cassandra, "scale", "statefulset", cassandra, "--replicas=1")
+    aw.wait_for(lambda: f"pod/{cassandra}-1" not in kubectl("-n", cassandra, "get", "pods", "-oname"), 180, "it is off")
+    execute(ConsistencyLevel.ONE, *(f"DELETE FROM {table} WHERE id = 1" for table in tables))
+    purge_tombstones("control", 0)
+    assert upkeep()["completed_at"] is None
+    kubectl("-n", cassandra, "scale", "statefulset", cassandra, "--replicas=2")
+
+    aw.wait_for(lambda: upkeep()["completed_at"], 600, "the portal has repaired the ring")
+    runs = [
+        (run["reason"], run["outcome"]) for run in aw.json("policies", "history", cassandra) if run["kind"] == "upkeep"
+    ]
+    assert runs == [("A pod was away, and may have missed writes.", "succeeded")]
+    purge_tombstones("repaired", 0, 1)
+    assert execute(ConsistencyLevel.ALL, *(f"SELECT id FROM {table}" for table in tables)) == [[2], [1, 2]]

@@ -85,6 +85,29 @@ def test_what_leaves_the_file_leaves_the_service_and_secrets_show_nowhere(git):
     assert (row.deletion_protection, row.hook_seconds, row.policies.count()) == (False, None, 0)
 
 
+def test_upkeep_comes_and_goes_with_the_package_and_a_file_lists_only_what_differs(git):
+    def declare(*procedures):
+        git.world.version.definition["procedures"] = procedures
+        git.world.version.save(update_fields=["definition"])
+
+    git.apply(DB)
+    declare({"name": "repair", "title": "Repair", "summary": "Mends.", "upkeep": {"schedule": "0 3 * * 7"}})
+    git.apply(plain := document("db", "values: {note: a}"))
+    default = Policy.objects.get(kind="upkeep").spec
+    assert git.apply(plain) == {"db": "none"} and "upkeep" not in git.export("db")
+    for field, value in (("cron", "0 1 * * 6"), ("enabled", False)):
+        listed = f"{plain}policies: [{{kind: upkeep, procedure: repair, {field}: {json.dumps(value)}}}]"
+        assert git.apply(listed) == {"db": "change"}
+        assert Policy.objects.get().spec == default | {field: value}
+        assert git.apply(listed) == git.apply(git.export("db")) == {"db": "none"}
+    assert git.apply(plain) == {"db": "change"} and Policy.objects.get().spec == default
+    assert git.apply(listed.replace("name: db", "name: new"))["new"] == "install"
+    assert service("new").policies.get().spec["enabled"] is False
+    declare()
+    git.apply(DB)
+    assert not service("db").policies.exists()
+
+
 REFUSED = [
     (document("x", "values: {a: [1}"), 6, "Did not find"),
     (document("x", "values:", "\ta: 1"), 7, "not with tabs"),

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from enum import StrEnum
 from typing import Annotated, Any
 
 import typer
@@ -18,14 +17,7 @@ PolicyId = Annotated[str, typer.Argument(help="The policy's id as `anywhere poli
 Component = Annotated[str, typer.Option(help="Which part to scale, if the service has several.")]
 WholeCluster = Annotated[str, typer.Option("--cluster", help="Only on this cluster, not in the whole organization.")]
 ID_LENGTH = 8
-
-
-class ScheduledAction(StrEnum):
-    """What a schedule can do."""
-
-    SCALE = "scale"
-    SUSPEND = "suspend"
-    RESUME = "resume"
+ACTIONS = ("scale", "suspend", "resume")
 
 
 @app.command("list")
@@ -43,6 +35,10 @@ def list_policies(name: ServiceName, cluster: ClusterOfService = "", namespace: 
         for one in automation["policies"]
     ]
     output.table(("ID", "POLICY", "LAST", "NEXT"), rows, f"{name} has no policies.")
+    for policy in automation["policies"]:
+        if policy["kind"] == "upkeep":
+            completed = times.local(policy["completed_at"]) if policy["completed_at"] else "none yet"
+            _say(f"Last complete {policy['spec']['procedure']}: {completed}.")
     for one in automation["overrides"]:
         if one["value"] != one["own"]:
             _say(f"{one['path']} is {one['value']}, set by a policy; your value is {one['own']}.")
@@ -63,8 +59,11 @@ def history(name: ServiceName, cluster: ClusterOfService = "", namespace: Namesp
 @app.command("schedule")
 def schedule(
     name: ServiceName,
-    action: ScheduledAction,
-    cron: Annotated[str, typer.Argument(help='When, such as "0 8 * * 1-5" for 08:00 on weekdays.')],
+    action: Annotated[str, typer.Argument(help="scale, suspend, resume, or the package's upkeep, such as repair.")],
+    cron: Annotated[
+        str,
+        typer.Argument(help='When, such as "0 8 * * 1-5" for 08:00 on weekdays. Upkeep also takes off and default.'),
+    ],
     replicas: Annotated[int | None, typer.Option(help="The number to scale to.")] = None,
     component: Component = "",
     time_zone: Annotated[str, typer.Option(help="Such as Europe/Berlin; by default this machine's.")] = "",
@@ -72,12 +71,23 @@ def schedule(
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
-    """Scale, suspend or resume a service at set times."""
+    """Scale, suspend or resume a service at set times, or change when its upkeep runs."""
     client = connected()
     zone = time_zone or times.own_time_zone() or "UTC"
-    spec = {"action": action.value, "cron": cron, "time_zone": zone, "component": component, "replicas": replicas}
-    path = address(client, name, cluster, namespace) + ("preview/" if dry_run else "")
-    show(client.post(path, {"kind": "schedule", "spec": spec}))
+    path = address(client, name, cluster, namespace)
+    if action in ACTIONS:
+        spec = {"action": action, "cron": cron, "time_zone": zone, "component": component, "replicas": replicas}
+        show(client.post(path + ("preview/" if dry_run else ""), {"kind": "schedule", "spec": spec}))
+        return
+    procedures = [entry["name"] for entry in client.get(path)["options"].get("upkeep", {}).get("procedures", [])]
+    if action not in procedures:
+        raise typer.BadParameter(f"Choose one of: {', '.join([*ACTIONS, *procedures])}.", param_hint="ACTION")
+    words: dict[str, dict[str, Any]] = {"off": {"enabled": False}, "default": {}}
+    upkeep = {"procedure": action, **words.get(cron, {"cron": cron, "time_zone": zone})}
+    if dry_run:
+        show(client.post(f"{path}preview/", {"kind": "upkeep", "spec": upkeep}))
+    else:
+        _add_or_change(client, path, "upkeep", upkeep, "procedure")
 
 
 @app.command("autoscale")

@@ -18,7 +18,7 @@ export interface PolicyForm {
   /** Shown while the service has no policy of this kind. */
   purpose: string
   add: string
-  /** Every service has exactly one. */
+  /** A service has it from the start, and it cannot be removed. */
   isPermanent?: boolean
   initial: (service: Service, options: Values) => Values
   /** A name and a sentence for a spec, in place of the API's summary. */

@@ -39,7 +39,12 @@ function Row({
       {policy.stopped_at && <Verdict verdict="failed">{automationTexts.stopped}</Verdict>}
       {policy.is_leaving && <p>{automationTexts.leaving}</p>}
       {policy.note && <p className="break">{policy.note}</p>}
-      {last && (
+      {policy.kind === 'upkeep' && (
+        <p className="small dim">
+          Last complete run: {policy.completed_at ? <TimeAgo at={policy.completed_at} /> : 'none yet'}
+        </p>
+      )}
+      {last && !(policy.completed_at && last.outcome === 'succeeded') && (
         <p className="small dim">
           Last: {outcomeOf(last).word.toLowerCase()}, <TimeAgo at={last.at} />
         </p>

@@ -9,7 +9,8 @@ import { readWeekly, type Weekly, weekdays, weeklyCron } from './rules/weekly'
 const titles: Record<string, string> = { scale: 'Scale', suspend: 'Suspend', resume: 'Resume' }
 const workdays: Weekly = { time: '08:00', days: [1, 2, 3, 4, 5] }
 
-function Times({ spec, set, errors }: FieldsProps): ReactElement {
+export function Times(props: FieldsProps): ReactElement {
+  const { spec, set, errors } = props
   const [weekly, setWeekly] = useState(readWeekly(String(spec.cron)))
   const change = (next: Weekly) => {
     setWeekly(next)
@@ -72,6 +73,12 @@ function Times({ spec, set, errors }: FieldsProps): ReactElement {
         />
         <span>Write a cron expression</span>
       </label>
+      <SpecSelect
+        {...props}
+        name="time_zone"
+        label="Time zone"
+        choices={timeZones(String(spec.time_zone)).map((zone) => [zone, zone])}
+      />
     </>
   )
 }
@@ -92,12 +99,6 @@ function Fields(props: FieldsProps): ReactElement {
       )}
       {spec.action === 'scale' && <SpecNumber {...props} name="replicas" label="Replicas" />}
       <Times {...props} />
-      <SpecSelect
-        {...props}
-        name="time_zone"
-        label="Time zone"
-        choices={timeZones(String(spec.time_zone)).map((zone) => [zone, zone])}
-      />
     </>
   )
 }

@@ -1,4 +1,4 @@
-/** How a service survives a failure: failover, standbys, copies, a move, and healing. */
+/** How a service survives a failure: failover, standbys, copies, a move, upkeep, and healing. */
 
 import { useQuery } from '@tanstack/react-query'
 import type { ReactElement } from 'react'
@@ -13,6 +13,7 @@ import { protectionQuery } from '../api/protection'
 import { healingForm } from '../automation/healing-form'
 import { Policies } from '../automation/policies'
 import { RepairsCard } from '../automation/repairs-card'
+import { upkeepForm } from '../automation/upkeep-form'
 import { CopiesCard } from '../copies/copies-card'
 import { failoverSafeguard } from '../rules/protection'
 import { StandbysCard } from '../standbys/standbys-card'
@@ -91,7 +92,7 @@ export function AvailabilityPage(): ReactElement {
       {!limit && <StandbysCard />}
       {!limit && <CopiesCard />}
       {!limit && !isNotInstalled(service) && <MoveCard />}
-      <Policies forms={[healingForm]}>
+      <Policies forms={[upkeepForm, healingForm]}>
         <RepairsCard />
       </Policies>
     </>
