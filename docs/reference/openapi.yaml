@@ -26445,7 +26445,15 @@ components:
           - $ref: '#/components/schemas/PolicyAction'
           nullable: true
           readOnly: true
+        completed_at:
+          type: string
+          format: date-time
+          nullable: true
+          description: Return, for upkeep, when its procedure last succeeded, also
+            at a person's request.
+          readOnly: true
       required:
+      - completed_at
       - failures
       - id
       - is_leaving

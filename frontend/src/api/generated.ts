@@ -9040,6 +9040,11 @@ export interface components {
             /** @description Return whether it leaves a person's choice alone for now; continuing it ends that. */
             readonly is_yielding: boolean;
             readonly last_action: components["schemas"]["PolicyAction"] | null;
+            /**
+             * Format: date-time
+             * @description Return, for upkeep, when its procedure last succeeded, also at a person's request.
+             */
+            readonly completed_at: string | null;
         };
         /** @description What a policy did, and why. */
         PolicyAction: {

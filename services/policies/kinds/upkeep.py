@@ -183,7 +183,7 @@ def _ready_pods(gateways: Gateways, service: Service, procedure: Procedure) -> d
 def follow_package(run: Run, gateways: Gateways, service: Service) -> None:
     """Ensure that a service has this policy for exactly the procedures that its version declares as upkeep."""
     rows, names = Policy.objects.filter(service=service, kind=Upkeep.name), set(declared(service.version.definition))
-    if set(rows.values_list("key", flat=True)) == names:
+    if (service.generation == 1 and not names) or set(rows.values_list("key", flat=True)) == names:
         return
     with transaction.atomic():
         Service.objects.select_for_update().only("pk").get(pk=service.pk)  # as a person's edit of a policy does

@@ -116,7 +116,12 @@ export const serviceActions: ServiceAction[] = [
   action('Activity of %', 'clock', 'activity, timeline, events, history, revisions', '/activity'),
   action('Settings of %', 'settings', 'settings', '/settings'),
   action('Size and scaling of %', 'scale', 'plan, resize, disk, cpu, memory, autoscaling, schedule', '/settings/plan'),
-  action('Availability of %', 'shield', 'failover, take over, copies, healing, repair, upkeep', '/settings/availability'),
+  action(
+    'Availability of %',
+    'shield',
+    'failover, take over, copies, healing, repair, upkeep',
+    '/settings/availability',
+  ),
   action('Updates of %', 'up', 'updates, major upgrade, maintenance window, release channel', '/settings/updates'),
   action('Networking of %', 'link', 'networking, tls, certificate, public access, firewall', '/settings/networking'),
   action('All values of %', 'edit', 'values, configuration, advanced', '/settings/configuration'),
