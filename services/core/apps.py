@@ -27,4 +27,4 @@ class ServicesConfig(AppConfig):
 
         installs.register(ServicesAndStacks())
         views.AROUND_WRITES = extensions.AROUND_WRITES
-        PLACED_SUBJECTS.update(service=Service.objects.all(), stack=Stack.objects.all())
+        PLACED_SUBJECTS.update(service=Service.objects.all(), upkeep=Service.objects.all(), stack=Stack.objects.all())

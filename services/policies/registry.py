@@ -80,6 +80,7 @@ class PolicyKind(ABC):
     needs: ClassVar[To] = "operate"  # to add, change or continue a policy
     spec: ClassVar[type[In]]
     acts_in_cluster: ClassVar[bool] = False
+    stops_after_failures: ClassVar[bool] = True
 
     @abstractmethod
     def describe(self, service: Service, spec: Spec) -> str:

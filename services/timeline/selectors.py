@@ -110,7 +110,7 @@ def _uninstalled_at(service: Service) -> datetime | None:
 
 
 def _operations(service: Service, start: datetime, end: datetime) -> list[Entry]:
-    rows = Operation.objects.filter(subject_type="service", subject_id=service.pk, created_at__lte=end)
+    rows = Operation.objects.filter(subject_type__in=("service", "upkeep"), subject_id=service.pk, created_at__lte=end)
     rows = rows.exclude(kind__in=READ_ONLY_KINDS).filter(Q(finished_at=None) | Q(finished_at__gte=start))
     rows = rows.select_related("requested_by").only(
         "kind", "summary", "state", "error", "created_at", "started_at", "finished_at", "requested_by__email"

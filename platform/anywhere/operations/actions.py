@@ -55,15 +55,16 @@ def request(
         if subject:
             operation.subject_type, operation.subject_id, operation.subject_name = subject
             if not is_first:
-                _supersede_others(operation, supersede)
+                supersede_others(operation, operation.subject_type, supersede)
         operation.save(force_insert=True)
     transaction.on_commit(lambda: enqueue(operation.pk, kind))
     return operation
 
 
-def _supersede_others(operation: Operation, supersede: bool) -> None:
+def supersede_others(operation: Operation, subject_type: str, supersede: bool = True) -> None:
+    """Supersede, as `request` describes, what is active on the operation's subject id under this subject type."""
     others = Operation.objects.select_for_update().filter(
-        subject_type=operation.subject_type, subject_id=operation.subject_id, state__in=ACTIVE
+        subject_type=subject_type, subject_id=operation.subject_id, state__in=ACTIVE
     )
     for other in others:
         if not supersede and not (other.policy and operation.requested_by):

@@ -17,6 +17,7 @@ from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
 from catalog.models import Version
 from catalog.references import origin
+from catalog.rules import upkeep
 from services.core import errors, extensions
 from services.core.access import check_reach
 from services.core.actions.label_requests import check_labels
@@ -36,6 +37,8 @@ from services.core.rules import names, undo
 from services.core.rules.apply.refused_apply import RETRY_OPTIONS
 from services.core.rules.procedures import procedures, suspension
 from services.core.selectors import bindings, effective_values, free_names, service_details
+
+UPKEEP_SUBJECT = "upkeep"  # the subject type of the procedures that run beside a service's own operations
 
 
 def request_install(
@@ -106,9 +109,11 @@ def start_operation(
     parent: Operation | None = None,
     supersede: bool = True,
     changes: Sequence[Mapping[str, Any]] | None = None,
+    stops_upkeep: bool = True,
 ) -> Operation:
     """Create and return an operation; record it as the service's latest operation and audit the request.
 
+    With `stops_upkeep` it supersedes running upkeep, whose pods it may replace, add or remove.
     Raise ServiceSuspended for a kind that needs the service to run, and ServiceProtected for a forbidden uninstall.
     """
     check_reach(user, service)
@@ -131,6 +136,8 @@ def start_operation(
         changes=changes,
         is_first=kind == "install",
     )
+    if stops_upkeep and upkeep.declared(service.version.definition):
+        operations.supersede_others(operation, UPKEEP_SUBJECT)
     settled = {"has_deferred_change": False} if kind in effective_values.APPLYING_KINDS else {}
     Service.objects.filter(pk=service.pk).update(operation=operation.pk, **settled)
     service.operation = operation
@@ -195,7 +202,8 @@ def request_patch(
     row = lock_present(service)
     choice = patched_choice(row, patch(row))
     check_guards(row, choice)
-    return start_operation(row, user, "change", summary, supersede=False, changes=save_choice(row, choice))
+    changes = save_choice(row, choice)
+    return start_operation(row, user, "change", summary, supersede=False, changes=changes, stops_upkeep=False)
 
 
 def check_resumable(service: Service) -> None:

@@ -24,14 +24,15 @@ from anywhere.kubernetes.objects import condition, name_of, text_at
 from anywhere.lib.api.clock_fields import TimeZoneField
 from anywhere.lib.api.serializers import In
 from anywhere.lib.times import parse_time
-from anywhere.operations.models import Operation, State
+from anywhere.operations.models import ACTIVE, Operation, State
 from anywhere.operations.run import Run
 from catalog.rules.upkeep import Procedure, declared, is_needed, tolerated_absence
-from services.core.actions.service_requests import request_procedure
+from services.core.actions.service_requests import UPKEEP_SUBJECT
 from services.core.models import Service
 from services.core.operations.procedures.pods import CommandTarget
 from services.core.selectors.effective_values import merged_values
-from services.policies import errors, selectors
+from services.policies import errors
+from services.policies.actions.upkeep import request_upkeep
 from services.policies.kinds.components import HOLD, SUSPENDED, UNAPPLIED
 from services.policies.models import Policy
 from services.policies.registry import YIELDING, Decision, PolicyKind, Situation, Spec, register
@@ -65,6 +66,7 @@ class Upkeep(PolicyKind):
     """Its memory is that of `absences`, and `unneeded_at`: when the service last did not need the procedure."""
 
     name, title, spec = "upkeep", "Upkeep", UpkeepIn
+    stops_after_failures = False  # it becomes overdue instead
 
     def describe(self, service: Service, spec: Spec) -> str:
         """Return, for example, "Repair at 03:00 on Sunday (UTC), and after a pod's long absence"."""
@@ -131,9 +133,12 @@ class Upkeep(PolicyKind):
         due = due_run(policy, procedure, began)
         if now < due.at:
             return Decision(min(later, due.at), memory=memory)
-        if (cancelled := selectors.cancelled_at(policy)) and now < cancelled + HOLD:
-            return Decision(cancelled + HOLD, YIELDING, memory=memory)
-        request = partial(request_procedure, user=None, name=policy.key)
+        runs = Operation.objects.filter(subject_type=UPKEEP_SUBJECT, subject_id=service.pk)
+        if runs.filter(state=State.CANCELLED, finished_at__gt=max(policy.saved_at, now - HOLD)).exists():
+            return Decision(now + absences.SHORTEST_INTERVAL, YIELDING, memory=memory)
+        if runs.filter(state__in=ACTIVE).exists():
+            return Decision(now + absences.SHORTEST_INTERVAL, "Waiting for its other upkeep.", memory=memory)
+        request = partial(request_upkeep, procedure=procedure)
         return Decision(later, reason=due.reason, request=request, memory=memory)
 
 
@@ -150,8 +155,8 @@ def needed_procedure(service: Service, spec: Spec) -> Procedure | None:
 
 def complete_runs(service: UUID | OuterRef, procedure: str | OuterRef) -> QuerySet[Operation]:
     """Return the operations in which a service's procedure succeeded, newest first."""
-    rows = Operation.objects.filter(subject_type="service", subject_id=service, kind="procedure", state=State.SUCCEEDED)
-    return rows.filter(result__procedure=procedure).order_by("-created_at")
+    rows = Operation.objects.filter(subject_type__in=("service", UPKEEP_SUBJECT), subject_id=service, kind="procedure")
+    return rows.filter(state=State.SUCCEEDED, result__procedure=procedure).order_by("-created_at")
 
 
 def due_run(policy: Policy, procedure: Procedure, began: datetime | None) -> DueRun:
@@ -181,13 +186,15 @@ def _ready_pods(gateways: Gateways, service: Service, procedure: Procedure) -> d
 
 
 def follow_package(run: Run, gateways: Gateways, service: Service) -> None:
-    """Ensure that a service has this policy for exactly the procedures that its version declares as upkeep."""
+    """Ensure that a service has this policy for the procedures that its version declares as upkeep."""
     rows, names = Policy.objects.filter(service=service, kind=Upkeep.name), set(declared(service.version.definition))
     if (service.generation == 1 and not names) or set(rows.values_list("key", flat=True)) == names:
         return
     with transaction.atomic():
         Service.objects.select_for_update().only("pk").get(pk=service.pk)  # as a person's edit of a policy does
-        rows.exclude(key__in=names).delete()
+        for obsolete in rows.exclude(key__in=names):
+            if obsolete.spec == default_spec(obsolete.key):  # a person's choice outlasts a rollback
+                obsolete.delete()
         for name in names:
             defaults = {"spec": default_spec(name), "saved_at": timezone.now(), "next_at": timezone.now()}
             Policy.objects.get_or_create(service=service, kind=Upkeep.name, key=name, defaults=defaults)

@@ -45,7 +45,8 @@ BATCH = 200
 BATCH_SECONDS = 60
 CLAIM = timedelta(minutes=2)
 WHILE_BUSY = timedelta(seconds=10)
-BACKOFF = timedelta(minutes=5)  # times the failures in a row
+BACKOFF = timedelta(minutes=5)  # doubles with each failure in a row
+MAX_DOUBLINGS = 6
 BUSY = "Waiting for the operation that is running."
 UNUSED_OF_SERVICE = ("secrets_blob", "rendered_secrets_blob", "binding", "data_kept", "labels")
 SAVE_STATES = f"""
@@ -167,8 +168,8 @@ def _fail(policy: Policy, cause: str, now: datetime) -> None:
         pending=None,
         failures=failures,
         note=f"{cause.rstrip('.')}."[:300],
-        next_at=now + BACKOFF * failures,
-        stopped_at=now if failures >= MAX_FAILURES else None,
+        next_at=now + BACKOFF * 2 ** min(policy.failures, MAX_DOUBLINGS),
+        stopped_at=now if failures >= MAX_FAILURES and registry.kinds()[policy.kind].stops_after_failures else None,
     )
 
 

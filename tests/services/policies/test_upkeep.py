@@ -11,7 +11,8 @@ from anywhere.alerts.operations.evaluate import evaluate
 from anywhere.launcher.paths import ROOT
 from anywhere.lib.inheritance import Occasion
 from anywhere.operations.models import Operation, State
-from services.core.actions.service_requests import request_procedure, request_restart
+from services.alerting.selectors import health_observations
+from services.core.actions.service_requests import request_patch, request_procedure, request_restart
 from services.core.models import Service
 from services.home.selectors import everything
 from services.policies.actions import policies
@@ -86,6 +87,25 @@ def test_it_runs_once_each_sunday(ring):
 
 def test_three_missed_runs_are_made_up_by_one(ring):
     assert ring.at(MONDAY + timedelta(days=24)) + ring.run(hours=1) == ["Repair"]
+
+
+def test_a_run_holds_back_no_alert_no_change_of_users_and_no_other_policy(ring):
+    ring.now = SUNDAY
+    ring.sweep()
+    repair = Operation.objects.filter(kind="procedure")
+    repair.update(state=State.RUNNING)
+    Service.objects.update(verdict="degraded", observed_at=SUNDAY, health_since=MONDAY)
+    assert [alert.title for alert in health_observations.services([], SUNDAY)] == ["rows is degraded"]
+    request_patch(ring.rows, None, "Rotation", lambda _: {"note": "new"})
+    assert ring.run(minutes=1) == ["Rotation"] and not repair.get().superseded_by
+    ring.schedule(ring.rows, "scale", "2 3 * * *", replicas=3)
+    ring.run(minutes=2)
+    assert repair.get().superseded_by == Operation.objects.get(kind="scale").pk
+
+
+def test_failures_slow_it_down_and_never_stop_it(ring):
+    assert len(ring.at(SUNDAY, State.FAILED) + ring.run(State.FAILED, hours=2)) == 5  # at 0, 5, 15, 35 and 75 minutes
+    assert ring.run(hours=1) == ["Repair"]
 
 
 def test_a_run_that_a_person_interrupts_starts_over(ring):

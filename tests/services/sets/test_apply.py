@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from uuid import uuid4
 
 import jsonschema_rs
 import pytest
@@ -15,6 +16,7 @@ from anywhere.lib.inheritance import Occasion
 from anywhere.operations.models import Operation
 from anywhere.operations.run import Run
 from anywhere.operations.task_queues import OPERATIONS
+from catalog.models import Version
 from services.core.actions import service_requests
 from services.core.actions.succession import inherit
 from services.core.models import Revision, Service, Stack
@@ -86,13 +88,13 @@ def test_what_leaves_the_file_leaves_the_service_and_secrets_show_nowhere(git):
 
 
 def test_upkeep_comes_and_goes_with_the_package_and_a_file_lists_only_what_differs(git):
-    def declare(*procedures):
-        git.world.version.definition["procedures"] = procedures
-        git.world.version.save(update_fields=["definition"])
-
     git.apply(DB)
-    declare({"name": "repair", "title": "Repair", "summary": "Mends.", "upkeep": {"schedule": "0 3 * * 7"}})
-    git.apply(plain := document("db", "values: {note: a}"))
+    newer = Version.objects.get(pk=git.world.version.pk)
+    newer.pk, newer.version = uuid4(), "1.1.0"
+    repair = {"name": "repair", "title": "Repair", "summary": "Mends.", "upkeep": {"schedule": "0 3 * * 7"}}
+    newer.definition["procedures"] = [repair]
+    newer.save(force_insert=True)
+    git.apply(plain := document("db", "version: 1.1.0"))
     default = Policy.objects.get(kind="upkeep").spec
     assert git.apply(plain) == {"db": "none"} and "upkeep" not in git.export("db")
     for field, value in (("cron", "0 1 * * 6"), ("enabled", False)):
@@ -101,11 +103,14 @@ def test_upkeep_comes_and_goes_with_the_package_and_a_file_lists_only_what_diffe
         assert Policy.objects.get().spec == default | {field: value}
         assert git.apply(listed) == git.apply(git.export("db")) == {"db": "none"}
     assert git.apply(plain) == {"db": "change"} and Policy.objects.get().spec == default
-    assert git.apply(listed.replace("name: db", "name: new"))["new"] == "install"
-    assert service("new").policies.get().spec["enabled"] is False
-    declare()
-    git.apply(DB)
-    assert not service("db").policies.exists()
+    git.apply(document("other", "version: 1.0.0"))
+    for name in ("new", "other"):  # turned off with the install, and with the update
+        assert git.send(text := listed.replace("name: db", f"name: {name}"), dry_run=True)["differs"]
+        git.apply(text)
+        assert service(name).policies.get().spec["enabled"] is False
+    for name in ("db", "other"):
+        assert work(service_requests.request_rollback(service(name), git.world.owner, 1)) == "succeeded"
+    assert (service("db").policies.count(), service("other").policies.count()) == (0, 1)
 
 
 REFUSED = [

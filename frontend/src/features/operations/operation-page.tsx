@@ -106,7 +106,7 @@ function SubjectLink({ operation, org }: { operation: Operation; org: string }):
         {name}
       </Link>
     )
-  return type === 'service' || type === 'import' || type === 'access' ? (
+  return type === 'service' || type === 'import' || type === 'access' || type === 'upkeep' ? (
     <Link to="/o/$org/services/$id" params={{ org, id }}>
       {name}
     </Link>
@@ -208,7 +208,7 @@ function Done({ operation, org }: { operation: Operation; org: string }): ReactE
         Open the copies
       </ButtonLink>
     )
-  if (type === 'service' || type === 'standby' || type === 'import' || type === 'access')
+  if (type === 'service' || type === 'standby' || type === 'import' || type === 'access' || type === 'upkeep')
     return (
       <ButtonLink variant="main" to="/o/$org/services/$id" params={{ org, id }}>
         Open the service

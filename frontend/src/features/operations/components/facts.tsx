@@ -80,8 +80,9 @@ export function OperationFacts({ operation }: { operation: Operation }): ReactEl
   const now = useNow()
   const subject = subjectOf(operation)
   const isService =
-    ['service', 'backups', 'copies', 'standby', 'import', 'access', 'move', 'model', 'runs'].includes(subject.type) &&
-    subject.id !== null
+    ['service', 'backups', 'copies', 'standby', 'import', 'access', 'move', 'model', 'runs', 'upkeep'].includes(
+      subject.type,
+    ) && subject.id !== null
   const isStack = subject.type === 'stack' && subject.id !== null
   const { data: stack } = useQuery({ ...stackQuery(subject.id ?? ''), enabled: isStack })
   const { data: service } = useQuery({ ...serviceQuery(subject.id ?? ''), enabled: isService })
