@@ -37,7 +37,6 @@ COMMAND_LISTS = ("beforeIn", "afterIn", "afterOut", "check", "after", "steps")
 _MISSING = object()
 NEEDED_VALUES = {
     "users": ("users", "logins", "auth.username", "auth.loginPasswords"),
-    "databases": ("databases", "auth.database"),
     "public": ("service.type", "service.allowedAddresses", "tls.enabled", "tls.required", "tls.hosts"),
     "ownLogins": ("bindings",),
 }
@@ -56,6 +55,11 @@ def is_job(definition: Mapping[str, Any]) -> bool:
 def is_application(definition: Mapping[str, Any]) -> bool:
     """Return whether the package is the chart of a stack's application."""
     return "partOf" in definition
+
+
+def main_database_path(definition: Mapping[str, Any]) -> str:
+    """Return the path of the value that names the main database."""
+    return str(definition.get("databases", {}).get("main", "auth.database"))
 
 
 def check_metadata(metadata: Any) -> Mapping[str, Any]:
@@ -183,7 +187,7 @@ def inconsistencies(
         ]
     found += [
         f"{part} needs {path}, which the chart's values do not have."
-        for part, paths in NEEDED_VALUES.items()
+        for part, paths in {**NEEDED_VALUES, "databases": ("databases", main_database_path(definition))}.items()
         for path in paths
         if part in definition and not has_value(path, values, schema)
     ]

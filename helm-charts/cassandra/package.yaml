@@ -21,8 +21,8 @@ creates:
   - 1 StatefulSet with a pod for each server
   - 1 volume per pod, which is kept when the service is uninstalled
   - 2 Services, one for clients and a headless one
-  - 2 Secrets, one with the passwords and one for applications to bind to
-  - 1 Job that creates the roles and the keyspace
+  - 1 Secret with the passwords, and one for each user that applications bind to
+  - 1 Job that applies the users and keyspaces
   - 1 ConfigMap, 1 PodDisruptionBudget and 1 NetworkPolicy
 nodes:
   - component: server
@@ -71,15 +71,15 @@ guards:
   - path: auth.username
     rule: no-change
     reason: The previous user would remain, with all its permissions.
-    way: Create another role as the superuser.
+    way: Create another user on the Access tab.
   - path: auth.adminPassword
     rule: no-change
     reason: The superuser password is stored in the database.
-    way: Change it with ALTER ROLE, and in the Secret NAME-auth.
+    way: Rotate all passwords on the Access tab.
   - path: keyspace
     rule: no-change
     reason: The tables would stay in the previous keyspace.
-    way: Create another keyspace as the superuser.
+    way: Create another keyspace on the Access tab.
 upgrades:
   - path: serverVersion
     from: ">=5.0.0 <6.0.0"
@@ -147,7 +147,9 @@ consoles:
         HOME=$(mktemp -d) PYTHONPYCACHEPREFIX=/tmp/pycache
         export HOME PYTHONPYCACHEPREFIX
         trap 'rm -rf "$HOME"' EXIT
-        printf '[PlainTextAuthProvider]\nusername = %s\npassword = %s\n' "$0" "$(cat /auth/password)" >"$HOME/login"
+        login=$0 folder=/auth  # pods of versions before 1.10 have no binding
+        [ ! -d /binding ] || login=$(cat /binding/username) folder=/binding
+        printf '[PlainTextAuthProvider]\nusername = %s\npassword = %s\n' "$login" "$(cat $folder/password)" >"$HOME/login"
         touch "$HOME/rc"
         cqlsh --cqlshrc "$HOME/rc" --credentials "$HOME/login" --connect-timeout 30 --request-timeout 60 "$POD_IP" 9042
       - "{values.auth.username}"
@@ -169,40 +171,28 @@ conformance:
   values:
     resources: {cpu: 200m, memory: 900Mi}
     persistence: {size: 1Gi}
+    databases: [{name: reports}]
+    users: [{name: analyst, access: read, database: reports}]
     settings: {heap: 256M, jvmOptions: ["-XX:TieredStopAtLevel=1", -Dcassandra.ring_delay_ms=5000, -Dcassandra.skip_wait_for_gossip_to_settle=0]}
   ledger: {script: backup/hooks.py, write: python3 -c "$SCRIPT" write, read: python3 -c "$SCRIPT" read}
 probe:
-  - timeoutSeconds: 90
-    command:
-      - bash
-      - -c
-      - |
-        # The table stays, empty: it has the replicas of the application's data, and a schema change is slow.
-        table=\"$KEYSPACE\".anywhere_probe id=$RANDOM
-        said=$(bash /settings/ask.sh "$0" "$1" 2>&1 <<END
-        CONSISTENCY LOCAL_QUORUM
-        CREATE TABLE IF NOT EXISTS $table (id int PRIMARY KEY, word text) WITH default_time_to_live = 60;
-        INSERT INTO $table (id, word) VALUES ($id, 'written');
-        SELECT word FROM $table WHERE id = $id;
-        DELETE FROM $table WHERE id = $id;
-        END
-        ) && grep -qw written <<<"$said" && exit
-        why=$(grep -m 1 -E 'rror|NoHostAvailable|Unavailable|Time[do]|Unauthorized|InvalidRequest|Failure' <<<"$said" | sed 's/^[^ ]*cql:[0-9]*://')
-        echo "Cassandra does not let $0 write and read: ${why:-the row that was written is missing}" >&2
-        exit 1
-      - "{values.auth.username}"
-      - "{release}.{namespace}.svc.{values.clusterDomain}"
+  - {timeoutSeconds: 90, command: [python3, /settings/client.py, probe]}
+users:
+  access: {read: {access: read}, write: {access: write}, owner: {access: owner}}
+  forBindings: true
+  sessions: [python3, /settings/client.py, sessions]
+  internal: [auth.adminPassword]
+  afterLeak: >-
+    Restart the service to close open connections: those of the superuser still work, and those of a user would work again after
+    its next rotation. The certificate authority stays.
+databases:
+  main: keyspace
+  delete: [python3, /settings/client.py, drop]
 reports:
   - name: databases
     title: Keyspaces
     columns: [{title: Name}, {title: Replication}]
-    command:
-      - bash
-      - -c
-      - |
-        set -o pipefail
-        bash /settings/ask.sh admin 127.0.0.1 <<<"SELECT keyspace_name, replication FROM system_schema.keyspaces;" |
-          sed -nE "/^ *system(_[a-z_]+)? /d; s/'class': '[^']*'(, )?//; s/'//g; s/^ *([^ ]+) \| +\{(.*)\}.*/\1\t\2/p" | sort
+    command: [python3, /settings/client.py, keyspaces]
 credentials: [username, password, contact-points, port, keyspace-name, local-datacenter]
 endpoints:
   - {name: cql, service: "{fullname}", port: 9042, scope: inside, protocol: tcp}

@@ -11,9 +11,11 @@ auth:
   username: app                # has all permissions on its keyspace
   password: ""                 # empty: generated, and kept when the release is uninstalled
   adminPassword: ""            # of the superuser "admin"; empty: generated and kept
+  loginPasswords: ""           # written by the portal when it rotates a password
   seed: ""                     # for rendering without cluster access: unset secrets are derived from it, the same on every render
 
 keyspace: app                  # created at the first install; replication factor 3, or the server count if lower
+databases: []                  # additional keyspaces: {name, app}; one that is removed stays
 
 tls:
   enabled: false               # clients may use TLS on the same port; the portal turns it on for new services
@@ -57,6 +59,8 @@ image:
   pullPolicy: IfNotPresent
 
 # The kit's defaults follow. They are generated: to change a block, move it above this line.
+users: []                      # additional users: - {name: reports, access: read}
+logins: {}                     # written by the portal when it rotates a password
 persistence: {size: 10Gi, storageClass: ""}
 networkPolicy: {enabled: true, clients: cluster, namespaces: []}   # namespaces: also allowed, for clients: namespace
 nodeSelector: {}

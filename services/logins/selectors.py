@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from catalog.models import Version
+from catalog.rules.definition import main_database_path
 from catalog.rules.values import find
 from services.core.models import Service
 from services.core.rules.network.binding_names import qualified
@@ -31,7 +32,9 @@ def why_not(service: Service, part: str = "users") -> str:
 
 def users(service: Service) -> dict[str, str]:
     """Return the database of each user, the main user first."""
-    return logins.databases_by_user(effective_values.merged_values(service)) if declared(service) else {}
+    if not declared(service):
+        return {}
+    return logins.databases_by_user(service.version.definition, effective_values.merged_values(service))
 
 
 def databases(service: Service) -> list[str]:
@@ -39,7 +42,7 @@ def databases(service: Service) -> list[str]:
     if "databases" not in service.version.definition:
         return []
     values = effective_values.merged_values(service)
-    return [find(values, "auth.database"), *(one["name"] for one in values["databases"])]
+    return [find(values, main_database_path(service.version.definition)), *(one["name"] for one in values["databases"])]
 
 
 def apps_by_user(service: Service) -> dict[str, list[Service]]:

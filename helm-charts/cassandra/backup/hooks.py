@@ -10,7 +10,9 @@ import glob
 import json
 import os
 import shutil
+import ssl
 import struct
+import subprocess
 import sys
 import time
 import zipfile
@@ -24,6 +26,7 @@ from typing import Any
 ROLE_TABLES = ("roles", "role_members", "role_permissions", "resource_role_permissons_index", "network_permissions")
 SYSTEM = ("system", "system_auth", "system_distributed", "system_schema", "system_traces")
 WRITES_AT_ONCE = 32
+DECLARE = Path("/settings/declare.py")  # versions before 1.10 have none
 
 
 def use_driver_of_cqlsh() -> None:
@@ -125,6 +128,7 @@ def expiry(ttl: bytes | None) -> int:
 def load(ring: RingSession) -> None:
     """Create what is missing of the schema, and write the rows."""
     roles = {row[0].encode() for row in ring.texts("SELECT role FROM system_auth.roles")}
+    declared: set[bytes] = set()  # in the source; its permissions come before its roles
     table: dict[str, Any] = {}
     for line in map(json.loads, sys.stdin):
         if isinstance(line, list):
@@ -133,8 +137,14 @@ def load(ring: RingSession) -> None:
                 for (name, kind, type_), (value, end) in zip(table["columns"], line, strict=True)
                 if value is not None
             }
-            if table["table"] == '"system_auth"."roles"' and cells['"role"'][2] in roles:
-                cells.pop('"salted_hash"', None)  # the service's own roles keep the passwords of its Secret
+            if table["table"] == '"system_auth"."role_permissions"' and cells['"role"'][2] == b"anywhere.declared":
+                declared.add(cells['"resource"'][2].removeprefix(b"roles/"))
+            elif table["table"] == '"system_auth"."roles"':
+                role = cells['"role"'][2]
+                if role in roles or role in declared:  # only this service's Secret says which of these logins work
+                    cells.pop('"salted_hash"', None)
+                if role in roles:
+                    del cells['"can_login"']
             write_row(ring, table, cells)
         elif "table" in line:
             table = line
@@ -202,14 +212,18 @@ def ledger(action: str) -> None:
     use_driver_of_cqlsh()
     from cassandra import ConsistencyLevel, auth, cluster, policies
 
-    bound = {path.name: path.read_text() for path in Path("/binding").glob("[a-z]*")}
+    bound = {path.name: path.read_text() for path in Path("/binding/host").resolve().parent.iterdir()}
+    tls = None
+    if "ca.crt" in bound:
+        tls = ssl.create_default_context(cadata=bound["ca.crt"])
+        tls.check_hostname = False  # the driver would check the address of the Service, not its name
     profile = cluster.ExecutionProfile(
         policies.RoundRobinPolicy(), consistency_level=ConsistencyLevel.LOCAL_QUORUM, request_timeout=5
     )
     session = cluster.Cluster(
         [bound["host"]], protocol_version=4, execution_profiles={cluster.EXEC_PROFILE_DEFAULT: profile},
         auth_provider=auth.PlainTextAuthProvider(bound["username"], bound["password"]), connect_timeout=2,
-        schema_metadata_enabled=False, token_metadata_enabled=False, max_schema_agreement_wait=3,
+        schema_metadata_enabled=False, token_metadata_enabled=False, max_schema_agreement_wait=3, ssl_context=tls,
     ).connect(bound["keyspace-name"])  # fmt: skip
     if action == "read":
         print(*(row.n for row in session.execute("SELECT n FROM ledger", timeout=60)), sep="\n")
@@ -227,6 +241,8 @@ def main(action: str) -> None:
         sys.stdout.writelines(json.dumps(line, separators=(",", ":")) + "\n" for line in exported(RingSession()))
     elif action == "import":
         load(RingSession())
+        if DECLARE.exists():  # the source may have had other users
+            subprocess.run([sys.executable, DECLARE], check=True, timeout=900)
     elif action in ("write", "read"):
         ledger(action)
     else:

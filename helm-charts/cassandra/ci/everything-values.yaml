@@ -5,6 +5,9 @@ datacenter: Paris
 clusterName: Shop ring
 auth: {username: shop, password: "S3cret,with@signs", adminPassword: "Of-the-superuser1"}
 keyspace: orders
+databases: [{name: billing, app: billing}]
+users: [{name: report_reader, access: read, database: billing}]
+logins: {shop: {slot: b, other: closing}, app-billing: {app: shop/billing, database: billing}}
 settings: {heap: 512M, jvmOptions: ["-Dcassandra.ring_delay_ms=30000", "-XX:MaxDirectMemorySize=256M"], commitLog: periodic, extra: {concurrent_writes: 64, auto_snapshot: true, compaction_throughput: 32MiB/s}}
 scaleIn: {confirmed: false}
 resources: {cpu: 300m, cpuLimit: "1", memory: 1Gi}

@@ -1,12 +1,12 @@
 #!/bin/bash
-# ask.sh ROLE HOST <CQL: runs CQL on a node as one of the roles whose passwords are in /auth, or as the default role of a new ring.
+# ask.sh ROLE HOST <CQL: runs CQL on a node as admin, as the main user, or as the default role of a new ring.
 set -euo pipefail
 umask 077
 role=$1 host=$2
 case $role in
   admin) password=$(cat /auth/admin-password) ;;
   cassandra) password=cassandra ;;
-  *) password=$(cat /auth/password) ;;
+  *) role=$(cat /binding/username) password=$(cat /binding/password) ;;
 esac
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT

@@ -3,7 +3,7 @@
 set -euo pipefail
 data=/var/lib/cassandra
 say() { echo "$*" >&2; }
-ask() { bash /settings/ask.sh admin "$POD_IP" <<<"$1;"; }
+ask() { python3 /settings/client.py await-admin && bash /settings/ask.sh admin "$POD_IP" <<<"$1;"; }
 mode() { nodetool netstats | sed -n 's/^Mode: //p'; }
 
 # Prints the replication factor of every keyspace that has one: KEYSPACE COPIES.
@@ -18,8 +18,12 @@ case $1 in
   # Raises the replication factor of the service's keyspaces one at a time, up to three, and repairs them. A rerun repairs again.
   grow)
     [ "$2" -le 3 ] || exit 0
+    roles=$(ask "CONSISTENCY LOCAL_QUORUM; SELECT role FROM system_auth.roles")
     copies | while read -r keyspace now; do
-      case $keyspace in system_auth | system_distributed | system_traces | "$KEYSPACE") ;; *) continue ;; esac
+      case $keyspace in
+        system_auth | system_distributed | system_traces | "$KEYSPACE") ;;
+        *) grep -qwF "anywhere.owner.$keyspace" <<<"$roles" || continue ;; # every keyspace that was declared has this role
+      esac
       while true; do
         if [ "$now" -lt "$2" ]; then
           now=$((now + 1))

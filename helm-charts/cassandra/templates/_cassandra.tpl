@@ -1,8 +1,29 @@
-{{- define "cassandra.password" -}}
-{{- include "common.secretValue" (dict "context" . "key" "password" "given" .Values.auth.password) -}}
-{{- end }}
 {{- define "cassandra.adminPassword" -}}
-{{- include "common.secretValue" (dict "context" . "key" "admin-password" "given" .Values.auth.adminPassword "fixed" "auth.adminPassword") -}}
+{{- $rotated := include "common.rotated" (dict "context" . "key" "auth.adminPassword" "password" "") -}}
+{{- or $rotated (include "common.secretValue" (dict "context" . "key" "admin-password" "given" .Values.auth.adminPassword "fixed" "auth.adminPassword")) -}}
+{{- end }}
+
+{{/* Only the superuser can change its password, so the Job needs the one before. Several are kept, since a Job may have failed. */}}
+{{- define "cassandra.formerAdminPasswords" -}}
+{{- $kept := dig "data" dict (include "common.kept" . | fromJson) -}}
+{{- $known := cat (get $kept "admin-password" | b64dec) (get $kept "former-admin-passwords" | default "" | b64dec) | splitList " " -}}
+{{- $former := without $known "" (include "cassandra.adminPassword" .) -}}
+{{- slice $former 0 (min 5 (len $former)) | join " " -}}
+{{- end }}
+
+{{/* kit.users. To the kit, keyspaces are databases, and the main one is auth.database. */}}
+{{- define "cassandra.users" -}}
+{{- $_ := set .Values.auth "database" .Values.keyspace -}}
+{{- include "kit.users" . -}}
+{{- end }}
+
+{{/* The lines that files/declare.py reads, in the kit's format. */}}
+{{- define "cassandra.declarations" -}}
+{{- $users := include "cassandra.users" . | fromJsonArray -}}
+{{- range include "kit.databases" . | fromJsonArray }}{{ println "database" . }}{{ end -}}
+{{- range $user := $users -}}
+{{- range $login, $password := .logins }}{{ println "login" $login $password $user.name $user.access $user.database }}{{ end -}}
+{{- end -}}
 {{- end }}
 
 {{/* Namespace and name: rings with different cluster names never merge, whatever address a pod gets. */}}
@@ -44,7 +65,9 @@
   "storage_compatibility_mode" "NONE"
 -}}
 {{- $window := eq .Values.settings.commitLog "group" | ternary (dict "commitlog_sync_group_window" "15ms") (dict "commitlog_sync_period" "10s") -}}
+{{- /* With this network authorizer, the open connections of a closed login are refused too. */ -}}
 {{- $defaults := dict
+  "network_authorizer" "CassandraNetworkAuthorizer"
   "disk_failure_policy" "die"
   "commit_failure_policy" "die"
   "internode_compression" "dc"
@@ -72,8 +95,8 @@
 {{- include "common.refuseChange" (dict "context" . "key" "racks" "value" (int .Values.racks) "path" "racks" "why" $moving) -}}
 {{- include "common.refuseChange" (dict "context" . "key" "datacenter" "value" .Values.datacenter "path" "datacenter" "why" $moving) -}}
 {{- include "common.refuseChange" (dict "context" . "key" "cluster-name" "value" (include "cassandra.clusterName" .) "path" "clusterName" "why" $moving) -}}
-{{- include "common.refuseChange" (dict "context" . "key" "username" "value" .Values.auth.username "path" "auth.username" "why" "the previous user would remain, with all its permissions. Keep the value, and create another role with the superuser.") -}}
-{{- include "common.refuseChange" (dict "context" . "key" "keyspace" "value" .Values.keyspace "path" "keyspace" "why" "the tables would stay in the previous keyspace. Keep the value, and create another keyspace with the superuser.") -}}
+{{- include "common.refuseChange" (dict "context" . "key" "username" "value" .Values.auth.username "path" "auth.username" "why" "the previous user would remain, with all its permissions. Keep the value, and add another user to users.") -}}
+{{- include "common.refuseChange" (dict "context" . "key" "keyspace" "value" .Values.keyspace "path" "keyspace" "why" "the tables would stay in the previous keyspace. Keep the value, and add another keyspace to databases.") -}}
 {{- if and (gt (int .Values.racks) 1) (semverCompare "<1.35.0-0" .Capabilities.KubeVersion.Version) -}}
 {{- fail (printf "\n\nracks: 3 needs Kubernetes 1.35 or later, which labels pods with their zone; this cluster has %s. Choose racks: 1.\n" .Capabilities.KubeVersion.Version) -}}
 {{- end -}}
@@ -93,7 +116,7 @@
 {{- if not (include "common.hasClaim" (dict "context" . "ordinal" 0)) -}}
 {{- fail (printf "\n\nThe claim data-%s-0 is missing, but other servers of the ring still have theirs. Server 0 would start a second ring. Restore that claim, or install under another name.\n" $name) -}}
 {{- end -}}
-{{- if and (empty (dig "data" dict (include "common.kept" . | fromJson))) (empty .Values.auth.adminPassword) -}}
+{{- if and (empty (dig "data" dict (include "common.kept" . | fromJson))) (empty (include "common.rotated" (dict "context" . "key" "auth.adminPassword" "password" .Values.auth.adminPassword))) -}}
 {{- fail (printf "\n\nData exists under this name, but the Secret %s with its superuser password is missing. Set the password in auth.adminPassword, or delete the claims data-%s-0 … to start over.\n" (include "common.keptName" .) $name) -}}
 {{- end -}}
 {{- end -}}
@@ -102,6 +125,11 @@
 {{- end -}}
 {{- if has .Values.auth.username (list "cassandra" "admin") -}}
 {{- fail (printf "\n\nauth.username is %s, a role that already exists. Choose another name.\n" .Values.auth.username) -}}
+{{- end -}}
+{{- range include "cassandra.users" . | fromJsonArray -}}
+{{- if eq (print .name "_b") $.Values.auth.username -}}
+{{- fail (printf "\n\nThe second login of the user %s would have the name of the main user. Choose another name.\n" .name) -}}
+{{- end -}}
 {{- end -}}
 {{- if hasPrefix "system" .Values.keyspace -}}
 {{- fail (printf "\n\nkeyspace is %s: names that begin with system are reserved by Cassandra. Choose another name.\n" .Values.keyspace) -}}

@@ -1,13 +1,8 @@
 {{- define "cassandra.rolesEnv" -}}
-- {name: NAME, value: {{ include "common.fullname" . }}}
 - {name: DOMAIN, value: {{ include "common.podDomain" (dict "context" .) }}}
 - {name: DATACENTER, value: {{ .Values.datacenter | quote }}}
-- {name: KEYSPACE, value: {{ .Values.keyspace | quote }}}
-- {name: APP_USER, value: {{ .Values.auth.username | quote }}}
-- {name: COPIES, value: {{ include "cassandra.copies" . | quote }}}
-# Changing the scripts or a password creates a new Job.
-- {name: CHECKSUM, value: {{ include "common.checksum" (cat (.Files.Get "files/roles.sh") (.Files.Get "files/ask.sh") (include "cassandra.password" .) (include "cassandra.adminPassword" .)) }}}
-- {name: HOME, value: /tmp}
+# Changing the scripts, the declarations, a password or the replication factor creates a new Job.
+- {name: CHECKSUM, value: {{ include "common.checksum" (cat (.Files.Get "files/declare.py") (.Files.Get "files/cql.py") (include "cassandra.declarations" .) (include "cassandra.adminPassword" .) (include "cassandra.copies" .)) }}}
 {{- end }}
 {{ include "common.clientService" (dict "context" . "name" "cql" "port" 9042 "service" dict) }}
 ---
@@ -15,5 +10,5 @@
 ---
 {{ include "kit.configMap" (dict "context" . "tls" (include "common.hasTls" .) "texts" (dict "nodes" (toString .Values.replicas) "cassandra.yaml" (print (include "cassandra.configuration" .) "\n"))) }}
 ---
-{{ include "kit.job" (dict "context" . "component" "roles" "uid" 999 "memory" "192Mi" "command" "[bash, /settings/roles.sh]" "env" (include "cassandra.rolesEnv" .) "seconds" 7200) }}
+{{ include "kit.job" (dict "context" . "component" "roles" "uid" 999 "memory" "64Mi" "command" "[python3, /settings/declare.py]" "env" (include "cassandra.rolesEnv" .) "seconds" 7200) }}
 {{- include "common.monitoring" (dict "context" .) }}

@@ -18,6 +18,8 @@ pod:
     - {maxSkew: 1, minDomains: {{ .Values.racks }}, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {{ $own }}}
     - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: {{ $own }}}
 {{- end }}
+mounts: [{name: binding, mountPath: /binding, readOnly: true}]
+volumes: [{name: binding, secret: {secretName: {{ include "common.bindingName" . }}, defaultMode: 0440}}]
 alivePort: internode
 container:
   command: [bash, /settings/start.sh]

@@ -112,7 +112,8 @@ def _chosen_user(service: Service, login: str, database: str) -> str:
     """Return the user that a request means; "" for the main one."""
     if not (login or database):
         return ""
-    known = logins.databases_by_user(merged_values(service)) if "users" in service.version.definition else {}
+    definition = service.version.definition
+    known = logins.databases_by_user(definition, merged_values(service)) if "users" in definition else {}
     found = [name for name, own in known.items() if login in ("", name) and database in ("", own)]
     if not found:
         raise errors.unknown_user(service.name, login, database)

@@ -19,6 +19,11 @@ refused:
   - {case: the superuser of new rings as user, values: {auth: {username: cassandra}}, words: 'auth.username is cassandra, a role that already exists'}
   - {case: the superuser as user, values: {auth: {username: admin}}, words: 'auth.username is admin'}
   - {case: a keyspace of the system, values: {keyspace: system_auth}, words: 'names that begin with system are reserved by Cassandra'}
+  - {case: the superuser as another user, values: {users: [{name: admin}]}, words: /users/0/name}
+  - {case: a user whose second login is the main user, values: {auth: {username: shop_b}, users: [{name: shop}]}, words: The second login of the user shop}
+  - {case: a user of no keyspace, values: {users: [{name: reports, database: shop}]}, words: The user reports needs the database shop}
+  - {case: the main keyspace twice, values: {keyspace: shop, databases: [{name: shop}]}, words: The database shop is declared twice}
+  - {case: another keyspace of the system, values: {databases: [{name: system_auth}]}, words: /databases/0/name}
   - {case: a keyspace with capital letters, values: {keyspace: Orders}, words: /keyspace}
   - {case: a datacenter with a blank, values: {datacenter: my house}, words: /datacenter}
   - {case: version 4, values: {serverVersion: 4.1.12}, words: /serverVersion}

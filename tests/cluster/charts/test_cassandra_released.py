@@ -11,14 +11,16 @@ pytestmark = [pytest.mark.cluster, pytest.mark.release("cassandra"), pytest.mark
 
 
 @pytest.mark.parametrize("commit", ["9e4c5da", "9e9de19f"])
-def test_a_released_service_takes_tls(release, tmp_path, commit: str) -> None:
+def test_a_released_service_takes_tls_and_users(release, tmp_path, commit: str) -> None:
     ring = release(f"ring-{commit}", "cassandra")
     replace(ring, chart=chart_at(commit, tmp_path, "cassandra")).bring_up(CHEAP)
     with connected(ring) as session:
         session.execute("CREATE TABLE kept (id int PRIMARY KEY)")
         session.execute("INSERT INTO kept (id) VALUES (1)")
     before = ring.binding()
-    ring.bring_up({**CHEAP, "tls": {"enabled": True}})
+    ring.bring_up({**CHEAP, "tls": {"enabled": True}, "users": [{"name": "reader", "access": "read"}]})
+    with connected(ring, username="reader", password=ring.secret("binding-reader")["password"]) as session:
+        assert [row.id for row in session.execute("SELECT id FROM kept")] == [1]
     assert before.items() <= ring.binding().items()
     for tls in (False, True):
         with connected(ring, tls=tls) as session:

@@ -1,16 +1,18 @@
 """Tests of Cassandra on a real cluster with a real client. The tests run in order on one release."""
 
+import json
 import re
 import urllib.request
 from collections.abc import Callable
+from contextlib import AbstractContextManager, suppress
 
 import pytest
 from cassandra import Unauthorized
-from cassandra.cluster import NoHostAvailable
+from cassandra.cluster import NoHostAvailable, Session
 
 from tests.cluster.charts import maven
 from tests.cluster.charts.cassandra_client import CHEAP, connected
-from tests.cluster.charts.release import Release
+from tests.cluster.charts.release import Release, eventually
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("cassandra"), pytest.mark.images("cassandra", "maven")]
 # Reserved words of CQL, and characters that are special in a shell, a configuration file or a template.
@@ -24,6 +26,30 @@ def rows(release: Callable[[str, str], Release]) -> Release:
     made = release("rows", "cassandra")
     made.bring_up({**NAMED, "auth": {"username": USER, "password": PASSWORD}}, seconds=900)
     return made
+
+
+def as_user(rows: Release, user: str) -> AbstractContextManager[Session]:
+    binding = rows.secret(f"binding-{user}")
+    return connected(rows, username=binding["username"], password=binding["password"])
+
+
+def as_admin(rows: Release) -> AbstractContextManager[Session]:
+    return connected(rows, username="admin", password=rows.secret("auth")["admin-password"])
+
+
+def rights(session: Session, table: str) -> set[str]:
+    """Return what a session may do with a table."""
+    allowed = set()
+    for statement in ("SELECT * FROM {}", "DELETE FROM {} WHERE id = 0", "ALTER TABLE {} WITH comment = ''"):
+        with suppress(Unauthorized):
+            session.execute(statement.format(table), timeout=60)
+            allowed.add(statement.split()[0])
+    return allowed
+
+
+def assert_refused(rows: Release, username: str, password: str) -> None:
+    with pytest.raises(NoHostAvailable, match="Bad credentials"), connected(rows, username=username, password=password):
+        pass
 
 
 def test_the_bound_role_writes_and_reads_in_its_keyspace_and_no_further(rows: Release) -> None:
@@ -40,12 +66,8 @@ def test_the_bound_role_writes_and_reads_in_its_keyspace_and_no_further(rows: Re
 
 
 def test_a_wrong_password_and_the_default_role_are_refused(rows: Release) -> None:
-    for username, password in ((USER, "not-the-password"), ("cassandra", "cassandra")):
-        with (
-            pytest.raises(NoHostAvailable, match="Bad credentials"),
-            connected(rows, username=username, password=password),
-        ):
-            pass
+    assert_refused(rows, USER, "not-the-password")
+    assert_refused(rows, "cassandra", "cassandra")
 
 
 def test_the_superuser_has_its_password_in_the_kept_secret(rows: Release) -> None:
@@ -53,7 +75,60 @@ def test_the_superuser_has_its_password_in_the_kept_secret(rows: Release) -> Non
         roles = {
             row.role: (row.is_superuser, row.can_login) for row in session.execute("SELECT * FROM system_auth.roles")
         }
-    assert roles == {"admin": (True, True), USER: (False, True), "cassandra": (False, False)}
+    closed = ["cassandra", "anywhere.declared", *(f"anywhere.{one}.{KEYSPACE}" for one in ("read", "write", "owner"))]
+    assert roles == {"admin": (True, True), USER: (False, True), **dict.fromkeys(closed, (False, False))}
+
+
+def test_users_have_their_access_and_lose_it_also_in_open_sessions(rows: Release) -> None:
+    users = [{"name": access, "access": access, "database": "table"} for access in ("read", "write", "owner")]
+    table, everything = '"table".bills', {"SELECT", "DELETE", "ALTER"}
+    rows.bring_up({**NAMED, "databases": [{"name": "table"}], "users": users})
+    assert rows.secret("binding-read")["keyspace-name"] == "table"
+    password = rows.secret("binding-write")["password"]
+    with as_user(rows, "read") as reader, as_user(rows, "write") as writer, as_user(rows, "owner") as owner:
+        owner.execute(f"CREATE TABLE {table} (id int PRIMARY KEY)", timeout=60)
+        writer.execute(f"INSERT INTO {table} (id) VALUES (7)")
+        with as_admin(rows) as admin, connected(rows) as main:
+            admin.execute("CREATE ROLE read_b WITH LOGIN = true AND PASSWORD = 'made-by-hand'")
+            admin.execute("GRANT 'anywhere.read.table' TO read_b")
+            assert (rights(main, table), rights(owner, "word")) == (set(), set())
+        assert [rights(one, table) for one in (reader, writer, owner)] == [{"SELECT"}, {"SELECT", "DELETE"}, everything]
+        reader.execute("SELECT * FROM system.size_estimates")  # as Spark's connector does
+
+        swapped = [users[0] | {"access": "owner"}, users[2] | {"access": "read"}]
+        rows.bring_up({**NAMED, "databases": [{"name": "table"}], "users": swapped})
+        expected = [everything, set(), {"SELECT"}]
+        eventually(lambda: [rights(one, table) for one in (reader, writer, owner)] == expected, "access has changed")
+    assert_refused(rows, "write", password)
+
+    rows.bring_up(NAMED)
+    with connected(rows, username="read_b", password="made-by-hand") as session:
+        assert [row.id for row in session.execute(f"SELECT id FROM {table}")] == [7]
+
+
+def test_a_rotation_keeps_what_people_have_granted_and_ends_the_former_passwords(rows: Release) -> None:
+    def rotate(entry: dict[str, str], passwords: dict[str, str]) -> None:
+        auth = {"username": USER, "loginPasswords": json.dumps({f"{USER}.b": "it's-the-second", **passwords})}
+        rows.bring_up({**NAMED, "auth": auth, "logins": {USER: entry, "app-shop": {"app": "shop/shop"}}})
+
+    former_admin = rows.secret("auth")["admin-password"]
+    with as_admin(rows) as admin:
+        admin.execute(f"GRANT SELECT ON KEYSPACE \"table\" TO '{USER}'")
+    with connected(rows) as former:
+        rotate({"slot": "b", "other": "closing"}, {})
+        counts = [rows.execute("rows-0", "python3", "/settings/client.py", "sessions", USER, slot) for slot in "ab"]
+        assert ([int(count) > 0 for count in counts], rights(former, '"table".bills')) == ([True, False], {"SELECT"})
+        rotate({"slot": "b"}, {"auth.adminPassword": "after-a-leak"})
+        eventually(lambda: not rights(former, "word"), "the open session is refused")
+    assert_refused(rows, USER, PASSWORD)
+    assert_refused(rows, "admin", former_admin)
+    with connected(rows) as main, as_user(rows, "app-shop") as app:
+        assert rights(main, '"table".bills') == rights(app, '"table".bills') == {"SELECT"}
+
+    rows.bring_up(NAMED)
+    assert_refused(rows, f"{USER}_b", "it's-the-second")
+    with connected(rows, username="admin", password="after-a-leak"), connected(rows, password=PASSWORD):
+        pass
 
 
 def test_a_node_reports_up_and_normal(rows: Release) -> None:

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 from cassandra.auth import PlainTextAuthProvider
-from cassandra.cluster import Cluster, Session
+from cassandra.cluster import Cluster, NoHostAvailable, Session
 from redis.cluster import RedisCluster
 
 from tests.cluster.charts import s3_client
@@ -103,9 +103,11 @@ def test_cassandra_is_restored_with_its_schema_roles_and_rows(
     aw: CommandLine, kubectl: Kubectl, name: str, install: Callable[..., None]
 ) -> None:
     @contextmanager
-    def connected(service: str, user: str = "app", password: str = "") -> Iterator[Session]:
-        kept = binding(kubectl, name, f"{service}-auth")
-        login = PlainTextAuthProvider(user, password or kept["admin-password" if user == "admin" else "password"])
+    def connected(service: str, user: str = "", password: str = "") -> Iterator[Session]:
+        if not password:
+            bound = binding(kubectl, name, f"{service}-binding-{user}".rstrip("-"))
+            user, password = bound["username"], bound["password"]
+        login = PlainTextAuthProvider(user, password)
         with Cluster([address(kubectl, name, f"{service}-0")], auth_provider=login, connect_timeout=60) as cluster:
             session = cluster.connect("app")
             session.default_timeout = 60
@@ -114,18 +116,26 @@ def test_cassandra_is_restored_with_its_schema_roles_and_rows(
     def everything(session: Session) -> list[Any]:
         return [list(session.execute(f"SELECT * FROM {table}")) for table in ("kinds", "visits", "numbers")]
 
-    install("cassandra", {**CHEAP, **OPEN})
+    install("cassandra", {**CHEAP, **OPEN, "users": [{"name": "analyst", "access": "read"}]})
     with connected(name) as session:
         for statement in CQL.split(";"):
             session.execute(statement)
         for number in range(1200):  # all at once, they would time out on a server that has just started
             session.execute("INSERT INTO numbers (id) VALUES (%s)", [number])
         before = everything(session)
-    with connected(name, "admin") as session:
+    leaked = binding(kubectl, name, f"{name}-auth")["admin-password"]
+    with connected(name, "admin", leaked) as session:
         session.execute("CREATE ROLE reader WITH LOGIN = true AND PASSWORD = 'made-by-hand'")
         session.execute("GRANT SELECT ON KEYSPACE app TO reader")
+    first_backup(aw, name)
+    done(aw, "users", "rotate", name, "--all")
 
     assert restored(aw, name) == {"Export": "1 204 rows"}
+    for service in (name, f"{name}-again"):
+        with pytest.raises(NoHostAvailable, match="Bad credentials"), connected(service, "admin", leaked):
+            pass
+    with connected(f"{name}-again", "analyst") as session:
+        assert everything(session) == before
     with connected(f"{name}-again", "reader", "made-by-hand") as session:
         assert everything(session) == before
     with connected(f"{name}-again") as session:

@@ -9,16 +9,52 @@ import sys
 from contextlib import contextmanager
 
 import pytest
+from cassandra.auth import PlainTextAuthProvider
+from cassandra.cluster import Cluster, NoHostAvailable
 
+from anywhere.launcher.paths import ROOT
 from tests.cluster.charts.cassandra_client import CHEAP
 from tests.cluster.charts.certificates import serial
-from tests.cluster.path.commands import SMALL, done, forget, forwarded, rows
+from tests.cluster.charts.webapp_client import APP, traffic
+from tests.cluster.path.commands import SMALL, address, binding, done, forget, forwarded, node_port, rows
 from tests.cluster.path.console_access import assert_closed
 from tests.support.console import ConsolePerson
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("access"), pytest.mark.images("cassandra")]
 READ_THREE = """. /etc/kafka/settings/admin.sh; seq 10 | kafka console-producer --topic orders
 kafka console-consumer --topic orders --group 'the shop' --from-beginning --max-messages 3"""
+# Each request writes through a session that stays open, and logs in anew. Both use TLS, and nothing is retried.
+CASSANDRA_APP = """
+import os, signal, ssl
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+exec(os.environ["HOOKS"] + "use_driver_of_cqlsh()", {"__name__": "hooks"})
+from cassandra.auth import PlainTextAuthProvider
+from cassandra.cluster import Cluster
+
+host, user, password, keyspace = (os.environ[f"CASSANDRA_{key}"] for key in "HOST USERNAME PASSWORD KEYSPACE".split())
+tls = ssl.create_default_context(cafile="/bindings/cassandra/ca.crt")
+tls.check_hostname = False
+options = dict(auth_provider=PlainTextAuthProvider(user, password), ssl_context=tls, protocol_version=4,
+               schema_metadata_enabled=False, connect_timeout=20, control_connection_timeout=20)
+kept = Cluster([host], **options).connect(keyspace)
+kept.execute("CREATE TABLE IF NOT EXISTS requests (id uuid PRIMARY KEY)")
+
+class Handler(BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(f"{user} {keyspace}".encode())
+
+    def do_POST(self):
+        kept.execute("INSERT INTO requests (id) VALUES (uuid())")
+        with Cluster([host], **options) as cluster:
+            cluster.connect(keyspace).execute("SELECT id FROM requests LIMIT 1")
+        self.do_GET()
+
+signal.signal(signal.SIGTERM, lambda *_: os._exit(0))
+ThreadingHTTPServer(("", int(os.environ["PORT"])), Handler).serve_forever()
+"""
 
 
 @contextmanager
@@ -72,12 +108,51 @@ def test_the_commands_of_kafka_are_signed_in(portal, aw, kafka, viewer):
 def test_cassandra_lists_its_keyspaces_and_loads_a_renewed_certificate(aw, kubectl, cassandra, tmp_path):
     assert rows(aw, cassandra, "databases") == [["", "app", "dc1: 1"]]
     (authority := tmp_path / "ca.crt").write_text(aw.run("connect", cassandra, "--authority"))
-    address = kubectl("-n", cassandra, "get", "pod", f"{cassandra}-0", "-o", "jsonpath={.status.podIP}")
-    first, inside = serial(address, 9042, authority), ("-n", cassandra, "exec", f"{cassandra}-0", "-c")
+    server = address(kubectl, cassandra, f"{cassandra}-0")
+    first, inside = serial(server, 9042, authority), ("-n", cassandra, "exec", f"{cassandra}-0", "-c")
     kubectl(*inside, "certificate", "--", "touch", "-d", "31 days ago", "/tls/server.pem")
     aw.wait_for(lambda: kubectl(*inside, "certificate", "--", "find", "/tls/server.pem", "-mtime", "-1"), 30, "signed")
     kubectl(*inside, "cassandra", "--", "nodetool", "reloadssl")  # what it does every ten minutes
-    assert serial(address, 9042, authority) != first
+    assert serial(server, 9042, authority) != first
+
+
+def test_an_app_has_its_own_login_at_cassandra_and_fails_no_request_in_rotations(
+    aw, kubectl, cassandra, name, tmp_path
+):
+    def accepts(login):
+        provider = PlainTextAuthProvider(login["username"], login["password"])
+        with Cluster([server], auth_provider=provider, connect_timeout=60) as cluster:
+            try:
+                return bool(cluster.connect())
+            except NoHostAvailable as error:
+                assert "Bad credentials" in str(error)
+                return False
+
+    server, user = address(kubectl, cassandra, f"{cassandra}-0"), f"app-{name}"
+    image = kubectl("-n", cassandra, "get", "pod", f"{cassandra}-0", "-o", "jsonpath={.spec.containers[0].image}")
+    values = APP | {
+        "command": 'exec python3 -c "$PROGRAM"',
+        "env": {"PROGRAM": CASSANDRA_APP, "HOOKS": (ROOT / "helm-charts/cassandra/backup/hooks.py").read_text()},
+        "image": {"repository": "library/cassandra", "tag": image.rpartition(":")[2]},
+        "resources": {"memory": "256Mi"},
+    }
+    (file := tmp_path / "values.json").write_text(json.dumps(values))
+    done(aw, "databases", "create", cassandra, "shop", "--for", name)
+    done(aw, "install", "webapp", name, *SMALL, "--values", str(file), "--bind", cassandra)
+    first = binding(kubectl, cassandra, f"{cassandra}-binding-{user}")
+    with traffic(node_port(kubectl, name), keep_alive=False) as answers:
+        done(aw, "users", "rotate", cassandra, "--all")
+        done(aw, "users", "rotate", cassandra, user)
+    print(dict(answers))
+    assert set(answers) == {f"{user} shop", f"{user}_b shop"}
+    last = binding(kubectl, cassandra, f"{cassandra}-binding-{user}")
+    assert (accepts(first), accepts(last)) == (False, True)
+
+    done(aw, "services", "uninstall", name)
+    aw.wait_for(lambda: not accepts(last), 150, "its login is dropped")
+    assert rows(aw, cassandra, "databases") == [["", "app", "dc1: 1"], ["", "shop", "dc1: 1"]]
+    done(aw, "databases", "delete", cassandra, "shop", "--skip-backup", "--confirm", "shop")
+    assert rows(aw, cassandra, "databases") == [["", "app", "dc1: 1"]]
 
 
 def test_cqlsh_is_signed_in(portal, aw, cassandra, viewer):

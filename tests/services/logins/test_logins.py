@@ -154,6 +154,16 @@ def test_a_database_is_deleted_only_without_users_and_after_its_name_and_a_word_
     assert (team.post(db, "delete-database", **asked).state, ran, db.values) == ("succeeded", [["drop", "shop"]], {})
 
 
+def test_a_package_names_the_value_of_its_main_database(team):
+    team.world.version.definition["databases"] = {"main": "keyspace", "delete": ["drop"]}
+    team.world.version.values["keyspace"] = "rows"
+    team.world.version.save()
+    db = team.world.installed("db", values={"keyspace": "orders"})
+    listed = team.client.get(f"/api/v1/services/{db.pk}/users/").json()
+    assert (listed["databases"], listed["results"][0]["database"]) == (["orders"], "orders")
+    assert team.post(db, "delete-database", name="orders", confirm="orders", skip_backup=True) == "access.not_possible"
+
+
 def test_a_schedule_rotates_only_the_users_of_bound_services(team):
     team.git.apply(document("db", "policies: [{kind: rotation, days: 30}]"), WEB)
     restarts(team, "web")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from catalog.rules.definition import main_database_path
 from catalog.rules.values import find
 
 LOGINS, PASSWORDS = "logins", "auth.loginPasswords"  # the portal writes both; no edit, file or rollback changes them
@@ -28,9 +29,9 @@ def user_of_app(values: Values, namespace: str, name: str) -> str:
     return next((user for user, entry in entries(values).items() if entry.get("app") == f"{namespace}/{name}"), "")
 
 
-def databases_by_user(merged: Values) -> dict[str, str]:
+def databases_by_user(definition: Values, merged: Values) -> dict[str, str]:
     """Return all users, the main one first, each with its database; "" where the engine has none."""
-    main = str(find(merged, "auth.database", ""))
+    main = str(find(merged, main_database_path(definition), ""))
     listed = {one["name"]: one.get("database") or main for one in merged.get("users") or []}
     bound = {name: entry.get("database") or main for name, entry in entries(merged).items() if "app" in entry}
     return {str(find(merged, "auth.username")): main, **listed, **bound}
