@@ -3,7 +3,7 @@ replicas: 3
 racks: 3
 datacenter: Paris
 clusterName: Shop ring
-auth: {username: shop, password: "S3cret,with@signs", adminPassword: "Of-the-superuser1"}
+auth: {username: shop, password: "S3cret,with@signs", adminPassword: "Of-the-superuser1", seed: a-seed-that-is-written-down-once-and-kept}
 keyspace: orders
 databases: [{name: billing, app: billing}]
 users: [{name: report_reader, access: read, database: billing}]

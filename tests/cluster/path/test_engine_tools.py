@@ -151,7 +151,7 @@ def test_an_app_has_its_own_login_at_cassandra_and_fails_no_request_in_rotations
     done(aw, "services", "uninstall", name)
     aw.wait_for(lambda: not accepts(last), 150, "its login is dropped")
     assert rows(aw, cassandra, "databases") == [["", "app", "dc1: 1"], ["", "shop", "dc1: 1"]]
-    done(aw, "databases", "delete", cassandra, "shop", "--skip-backup", "--confirm", "shop")
+    done(aw, "databases", "delete", cassandra, "shop", "--skip-backup", "--yes")
     assert rows(aw, cassandra, "databases") == [["", "app", "dc1: 1"]]
 
 
