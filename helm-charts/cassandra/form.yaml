@@ -1,4 +1,5 @@
 title: Apache Cassandra
+optional: [databases, users, logins]
 properties:
   serverVersion:
     use: version

@@ -65,7 +65,9 @@ def request_user(service: Service, user: User, *, name: str, access: str, databa
         way = f"Choose one of {', '.join(known)}, or create it first." if known else "Leave it out."
         raise errors.NameRefused.of_field("database", f"{row.name} has no database {database}. {way}")
     entry = {"name": name, **levels[access], **({"database": database} if database else {})}
-    patch = rules.created(passwords(row), name, new_password()) | {"users": [*merged_values(row)["users"], entry]}
+    patch = rules.created(passwords(row), name, new_password()) | {
+        "users": [*merged_values(row).get("users", ()), entry]
+    }
     return _request_entry(row, user, f"Create the user {name}", patch)
 
 
@@ -80,7 +82,7 @@ def request_user_deletion(service: Service, user: User, *, name: str) -> Operati
         raise errors.AccessRefused(f"{name} is the main user, and stays. Rotate its password instead.")
     if apps[name]:
         raise errors.in_use(f"The user {name}", (app.name for app in apps[name]), "Remove that binding first.")
-    left = [one for one in merged_values(row)["users"] if one["name"] != name]
+    left = [one for one in merged_values(row).get("users", ()) if one["name"] != name]
     # A file or a rollback may list it again, and must not bring a password of before back.
     unknown = rules.created(passwords(row), name, new_password())
     patch = rules.deleted(passwords(row), [name]) | unknown | {"users": left or None}
@@ -93,7 +95,7 @@ def request_database(service: Service, user: User, *, name: str, app: str = "") 
     row = _checked(service, "databases")
     if name in selectors.databases(row):
         raise errors.NameRefused.of_field("name", f"{row.name} has a database of this name.")
-    listed = [*merged_values(row)["databases"], {"name": name} | ({"app": app} if app else {})]
+    listed = [*merged_values(row).get("databases", ()), {"name": name} | ({"app": app} if app else {})]
     return _request_entry(row, user, f"Create the database {name}", {"databases": listed})
 
 

@@ -42,7 +42,10 @@ def databases(service: Service) -> list[str]:
     if "databases" not in service.version.definition:
         return []
     values = effective_values.merged_values(service)
-    return [find(values, main_database_path(service.version.definition)), *(one["name"] for one in values["databases"])]
+    return [
+        find(values, main_database_path(service.version.definition)),
+        *(one["name"] for one in values.get("databases", ())),
+    ]
 
 
 def apps_by_user(service: Service) -> dict[str, list[Service]]:

@@ -31,7 +31,7 @@ def delete_database(run: Run) -> None:
 
     def unlisted(row: Service) -> rules.Patch:
         actions.check_deletable(row, name)
-        return {"databases": [one for one in merged_values(row)["databases"] if one["name"] != name] or None}
+        return {"databases": [one for one in merged_values(row).get("databases", ()) if one["name"] != name] or None}
 
     def request() -> Operation | None:
         if name not in selectors.databases(service):
