@@ -171,8 +171,6 @@ conformance:
   values:
     resources: {cpu: 200m, memory: 900Mi}
     persistence: {size: 1Gi}
-    databases: [{name: reports}]
-    users: [{name: analyst, access: read, database: reports}]
     settings: {heap: 256M, jvmOptions: ["-XX:TieredStopAtLevel=1", -Dcassandra.ring_delay_ms=5000, -Dcassandra.skip_wait_for_gossip_to_settle=0]}
   ledger: {script: backup/hooks.py, write: python3 -c "$SCRIPT" write, read: python3 -c "$SCRIPT" read}
 probe:

@@ -65,9 +65,8 @@ def request_user(service: Service, user: User, *, name: str, access: str, databa
         way = f"Choose one of {', '.join(known)}, or create it first." if known else "Leave it out."
         raise errors.NameRefused.of_field("database", f"{row.name} has no database {database}. {way}")
     entry = {"name": name, **levels[access], **({"database": database} if database else {})}
-    patch = rules.created(passwords(row), name, new_password()) | {
-        "users": [*merged_values(row).get("users", ()), entry]
-    }
+    listed = [*merged_values(row).get("users", ()), entry]
+    patch = rules.created(passwords(row), name, new_password()) | {"users": listed}
     return _request_entry(row, user, f"Create the user {name}", patch)
 
 
