@@ -25,6 +25,9 @@ def refusals(service: Service, choice: Choice) -> Iterator[GuardRefusal]:
         if apps and name in before - after:
             detail = f"{', '.join(app.name for app in apps)} is bound by the user {name}, which this would delete."
             yield GuardRefusal(code=CODE, path="users", detail=detail, way="Keep the user, or remove that binding.")
+    if before and "users" not in choice.version.values:
+        detail = f"That version has no users, and would leave the logins of {', '.join(sorted(before))} working."
+        yield GuardRefusal(code=CODE, path="version", detail=detail, way="Delete these users first.")
     if not (entries := logins.entries(service.values)):
         return
     if "users" not in choice.version.definition:

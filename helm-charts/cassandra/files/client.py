@@ -18,6 +18,9 @@ MOUNT_SECONDS = 120  # the kubelet mounts a changed Secret within this time
 def binding() -> tuple[str, str, str]:
     """Return the host, login and password of the main user, from one version of its Secret."""
     folder = Path("/binding/host").resolve().parent
+    if not folder.exists():  # an interrupted update has left this pod of a version before 1.10
+        lines = map(str.split, Path("/auth/declarations").read_text().splitlines())
+        return next((os.environ["POD_IP"], words[1], words[2]) for words in lines if words[0] == "login")
     return (folder / "host").read_text(), (folder / "username").read_text(), (folder / "password").read_text()
 
 
@@ -28,7 +31,7 @@ def connect_admin(host: str) -> CqlConnection:
         try:
             return CqlConnection(host, "admin", Path("/auth/admin-password").read_text())
         except CqlError as error:
-            if "password are incorrect" not in str(error) or time.monotonic() > end:
+            if not error.is_login_refused or time.monotonic() > end:
                 raise
             time.sleep(3)
 

@@ -25,6 +25,8 @@ class CqlError(Exception):
     def __init__(self, code: int, message: str) -> None:
         super().__init__(message)
         self.code = code
+        # A server that cannot read the roles answers with the same code.
+        self.is_login_refused = code == BAD_CREDENTIALS and "Unable to perform" not in message
 
 
 class CqlConnection:

@@ -21,6 +21,7 @@ REGISTER = "anywhere.declared"  # has the permission DROP on each login that was
 PERMISSIONS = {"read": "SELECT", "write": "SELECT, MODIFY", "owner": "ALL PERMISSIONS"}
 CACHE_SECONDS = 2  # for which a server remembers roles and permissions
 PASSWORD_SECONDS = 6  # a server refuses to change a password twice within five
+MAX_REFUSALS = 20  # a new ring has no role at all for some seconds
 
 
 @dataclass
@@ -68,7 +69,7 @@ def accepts(host: str, login: str, password: str) -> bool:
         with CqlConnection(host, login, password):
             return True
     except CqlError as error:
-        if error.code != cql.BAD_CREDENTIALS:
+        if not error.is_login_refused:
             raise
         return False
 
@@ -111,11 +112,14 @@ class RoleReconciler:
         self.host, self.execute = host, ring.execute
         rows = self.execute("SELECT JSON role, can_login, is_superuser, member_of FROM system_auth.roles")
         self.roles = {row["role"]: row for row in rows}
-        self.registered = {resource.removeprefix("roles/") for resource in self._resources(REGISTER)}
+        self.registered = {resource.removeprefix("roles/") for resource in self._permissions(REGISTER)}
 
     def apply(self, keyspaces: list[str], users: list[DeclaredUser]) -> None:
         """Drop the users that have left the list, then create and correct the rest."""
         main = users[0]
+        if "cassandra" not in self.roles:  # in a new ring only one replica has it, which a quorum may miss
+            self._create("cassandra")
+            self._alter("cassandra", "false", secrets.token_hex(16))
         self._close("cassandra")
         for login in sorted(self.registered - {login for user in users for login in user.logins}):
             self.execute(f"DROP ROLE IF EXISTS {literal(login)}")
@@ -131,11 +135,12 @@ class RoleReconciler:
             self._register(user.name)
             if user is not main:
                 self._set_access(user)
+            self._share_permissions(user)
             self._set_logins(user)
 
-    def _resources(self, role: str) -> list[str]:
-        rows = self.execute(f"SELECT JSON resource FROM system_auth.role_permissions WHERE role = {literal(role)}")
-        return [row["resource"] for row in rows]
+    def _permissions(self, role: str) -> dict[str, list[str]]:
+        rows = self.execute(f"SELECT JSON * FROM system_auth.role_permissions WHERE role = {literal(role)}")
+        return {row["resource"]: row["permissions"] for row in rows if row["permissions"]}
 
     def _create(self, role: str) -> None:
         if role not in self.roles:
@@ -170,14 +175,32 @@ class RoleReconciler:
     def _disown(self, user: DeclaredUser, keyspace: str) -> None:
         """Revoke what a former owner has in a keyspace: Cassandra gives all permissions on a table to its creator."""
         for login in self.registered.intersection(user.logins):
-            for resource in self._resources(login):
+            for resource in self._permissions(login):
                 if resource.split("/")[:2] == ["data", keyspace]:
                     where = f"role = {literal(login)} AND resource = {literal(resource)}"
                     self.execute(f"DELETE FROM system_auth.role_permissions WHERE {where}")
 
+    def _share_permissions(self, user: DeclaredUser) -> None:
+        """Give a user the permissions of its second login, such as those on a keyspace that this has created."""
+        if user.logins[1] not in self.registered:
+            return
+        own, role = self._permissions(user.name), literal(user.name)
+        for resource, permissions in self._permissions(user.logins[1]).items():
+            if missing := ", ".join(literal(name) for name in permissions if name not in own.get(resource, ())):
+                self.execute(
+                    "INSERT INTO system_auth.resource_role_permissons_index (resource, role) "
+                    f"VALUES ({literal(resource)}, {role})"
+                )
+                self.execute(
+                    f"UPDATE system_auth.role_permissions SET permissions = permissions + {{{missing}}} "
+                    f"WHERE role = {role} AND resource = {literal(resource)}"
+                )
+
     def _set_logins(self, user: DeclaredUser) -> None:
         for login, password in user.passwords.items():
             if login != user.name:
+                if login not in self.registered and self.roles.get(login, {}).get("can_login"):
+                    sys.exit(f"The role {login} was created by CQL. Drop it: rotating {user.name} needs its name.")
                 self._register(login)
                 self._join(login, user.name)
             role = self.roles[login]
@@ -198,7 +221,7 @@ class RoleReconciler:
 
 def main() -> None:
     """Try the servers in turn until one has applied everything. Fail when a statement is refused for good."""
-    attempt, reported = 0, ""
+    attempt, refusals, reported = 0, 0, ""
     while True:
         try:
             if not (hosts := cql.listening_servers()):
@@ -214,6 +237,9 @@ def main() -> None:
             # Just after the roles were replicated, a server may miss one for a moment.
             if code in (cql.INVALID, cql.BAD_CONFIGURATION) and "doesn't exist" not in str(error):
                 sys.exit(f"Cassandra refuses the users and keyspaces: {error}")
+            refusals = refusals + 1 if isinstance(error, CqlError) and error.is_login_refused else 0
+            if refusals > MAX_REFUSALS:
+                sys.exit("Cassandra refuses admin-password of the Secret NAME-auth. Put the current password there.")
             if str(error) != reported:
                 print(f"Waiting: {error}", file=sys.stderr)
             attempt, reported = attempt + 1, str(error)

@@ -87,10 +87,11 @@ case $1 in
   restore)
     tag=$(nodetool listsnapshots | awk '$1 ~ /^anywhere-/ {print $1}' | sort -u | tail -1)
     if [ -z "$tag" ]; then say "$HOSTNAME has no snapshot."; exit 1; fi
+    keyspaces=$(python3 /settings/client.py keyspaces | cut -f1)
     for folder in $data/data/*/*/snapshots/"$tag"; do
       table=${folder%/snapshots/*} keyspace=${folder#$data/data/}
       keyspace=${keyspace%%/*} table=${table##*/}
-      case $keyspace in system | system_*) continue ;; esac
+      grep -qxF "$keyspace" <<<"$keyspaces" || continue # of the system, or deleted since
       compgen -G "$folder/*-Data.db" >/dev/null || continue
       nodetool import --copy-data "$keyspace" "${table%-*}" "$folder"
     done

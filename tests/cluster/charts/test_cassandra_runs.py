@@ -114,6 +114,7 @@ def test_a_rotation_keeps_what_people_have_granted_and_ends_the_former_passwords
     former_admin = rows.secret("auth")["admin-password"]
     with as_admin(rows) as admin:
         admin.execute(f"GRANT SELECT ON KEYSPACE \"table\" TO '{USER}'")
+        admin.execute(f"GRANT CREATE ON ALL KEYSPACES TO '{USER}'")
     with connected(rows) as former:
         rotate({"slot": "b", "other": "closing"}, {})
         counts = [rows.execute("rows-0", "python3", "/settings/client.py", "sessions", USER, slot) for slot in "ab"]
@@ -124,11 +125,13 @@ def test_a_rotation_keeps_what_people_have_granted_and_ends_the_former_passwords
     assert_refused(rows, "admin", former_admin)
     with connected(rows) as main, as_user(rows, "app-shop") as app:
         assert rights(main, '"table".bills') == rights(app, '"table".bills') == {"SELECT"}
+        main.execute("CREATE KEYSPACE own WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1}")
+        main.execute("CREATE TABLE own.notes (id int PRIMARY KEY)", timeout=60)
 
     rows.bring_up(NAMED)
     assert_refused(rows, f"{USER}_b", "it's-the-second")
-    with connected(rows, username="admin", password="after-a-leak"), connected(rows, password=PASSWORD):
-        pass
+    with connected(rows, username="admin", password="after-a-leak"), connected(rows, password=PASSWORD) as main:
+        assert rights(main, "own.notes") == {"SELECT", "DELETE", "ALTER"}
 
 
 def test_a_node_reports_up_and_normal(rows: Release) -> None:

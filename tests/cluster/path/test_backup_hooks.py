@@ -129,10 +129,14 @@ def test_cassandra_is_restored_with_its_schema_roles_and_rows(
         session.execute("GRANT SELECT ON KEYSPACE app TO reader")
     first_backup(aw, name)
     done(aw, "users", "rotate", name, "--all")
+    with connected(name, "admin", binding(kubectl, name, f"{name}-auth")["admin-password"]) as session:
+        # A declared user of the source that the copy's values do not have.
+        session.execute("CREATE ROLE unlisted WITH LOGIN = true AND PASSWORD = 'of-the-source'")
+        session.execute("GRANT DROP ON ROLE unlisted TO 'anywhere.declared'")
 
     assert restored(aw, name) == {"Export": "1 204 rows"}
-    for service in (name, f"{name}-again"):
-        with pytest.raises(NoHostAvailable, match="Bad credentials"), connected(service, "admin", leaked):
+    for login in ((name, "admin", leaked), (f"{name}-again", "unlisted", "of-the-source")):
+        with pytest.raises(NoHostAvailable, match="Bad credentials"), connected(*login):
             pass
     with connected(f"{name}-again", "analyst") as session:
         assert everything(session) == before
