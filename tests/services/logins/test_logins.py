@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from copy import deepcopy
 from datetime import timedelta
 
 import pytest
@@ -11,8 +12,9 @@ from anywhere.accounts.models import Role
 from anywhere.kubernetes.gateway import Ref
 from anywhere.operations.models import Operation, OperationEvent
 from practice.simulated import STDERR, STDOUT, SimulatedResult
+from services.core.actions.service_choices import Choice
 from services.core.models import Service
-from services.logins import actions
+from services.logins import actions, guards
 from services.policies.models import Policy
 from services.policies.operations import sweep
 from tests.services.core.operations.conftest import Killed
@@ -152,6 +154,16 @@ def test_a_database_is_deleted_only_without_users_and_after_its_name_and_a_word_
     with_pod(team)
     team.world.cell.commands = lambda namespace, pod, command: ran.append(command) or SimulatedResult(0, 0, [])
     assert (team.post(db, "delete-database", **asked).state, ran, db.values) == ("succeeded", [["drop", "shop"]], {})
+
+
+def test_a_version_without_users_is_refused_until_they_are_deleted(team):
+    db = team.world.installed("db", values={"users": [{"name": "bi"}]})
+    earlier = deepcopy(db.version)
+    del earlier.values["users"], earlier.definition["users"]
+    choice = Choice(earlier, db.plan, {}, db.secrets)
+    assert [refusal.way for refusal in guards.refusals(db, choice)] == ["Delete these users first."]
+    team.post(db, "users/delete", name="bi")
+    assert list(guards.refusals(db, choice)) == []
 
 
 def test_a_package_names_the_value_of_its_main_database(team):
