@@ -119,14 +119,14 @@ def test_cassandra_lists_its_keyspaces_and_loads_a_renewed_certificate(aw, kubec
 def test_an_app_has_its_own_login_at_cassandra_and_fails_no_request_in_rotations(
     aw, kubectl, cassandra, name, tmp_path
 ):
-    def accepts(login):
+    def refusal(login):
         provider = PlainTextAuthProvider(login["username"], login["password"])
         with Cluster([server], auth_provider=provider, connect_timeout=60) as cluster:
             try:
-                return bool(cluster.connect())
+                cluster.connect()
             except NoHostAvailable as error:
-                assert "Bad credentials" in str(error)
-                return False
+                return str(error)
+        return ""
 
     server, user = address(kubectl, cassandra, f"{cassandra}-0"), f"app-{name}"
     image = kubectl("-n", cassandra, "get", "pod", f"{cassandra}-0", "-o", "jsonpath={.spec.containers[0].image}")
@@ -146,10 +146,10 @@ def test_an_app_has_its_own_login_at_cassandra_and_fails_no_request_in_rotations
     print(dict(answers))
     assert set(answers) == {f"{user} shop", f"{user}_b shop"}
     last = binding(kubectl, cassandra, f"{cassandra}-binding-{user}")
-    assert (accepts(first), accepts(last)) == (False, True)
+    assert "Bad credentials" in refusal(first) and refusal(last) == ""
 
     done(aw, "services", "uninstall", name)
-    aw.wait_for(lambda: not accepts(last), 150, "its login is dropped")
+    aw.wait_for(lambda: "Bad credentials" in refusal(last), 150, "its login is dropped")
     assert rows(aw, cassandra, "databases") == [["", "app", "dc1: 1"], ["", "shop", "dc1: 1"]]
     done(aw, "databases", "delete", cassandra, "shop", "--skip-backup", "--yes")
     assert rows(aw, cassandra, "databases") == [["", "app", "dc1: 1"]]
