@@ -10,6 +10,7 @@ sasl.jaas.config=org.apache.kafka.common.security.$module required username="$(c
 request.timeout.ms=5000
 socket.connection.setup.timeout.ms=2000
 END
+[ ! -e certificates ] || printf '%s\n' ssl.truststore.type=PEM ssl.truststore.location=/binding/certificates >>"/tmp/$1"
 client="--bootstrap-server $(cat bootstrap-servers) --command-config /tmp/$1 --topic ledger"
 # shellcheck disable=SC2086
 case $1 in

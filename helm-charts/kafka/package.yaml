@@ -129,10 +129,19 @@ procedures:
     summary: Moves as few replicas as possible so that all brokers hold the same number.
     steps:
       - {title: Rebalance partitions across all brokers, pods: one, component: server, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
+defaults: {tls: {enabled: true}}
+users:
+  access: {read: {access: read}, write: {access: write}, owner: {access: owner}}
+  options: [topics, groups, transactions, producerByteRate, consumerByteRate]
+  forBindings: true
+  afterLeak: >-
+    With the mechanism PLAIN the brokers restart in turn, twice. Otherwise restart the service to end open connections. The certificate
+    authority stays, and so do the passwords between the brokers and of standbys, which no binding has.
 standby:
   enabled: standby.follow
   component: server
   command: [bash, /etc/kafka/settings/standby.sh]
+  takesOver: [users, logins, auth.loginPasswords, tls.authority]
   mirror:
     when: [{path: standby.allowed, equals: true}, {path: external.enabled, equals: true}]
     values: {standby.source.host: external.host, standby.source.port: external.firstNodePort}
@@ -150,9 +159,10 @@ carry:
       text: MirrorMaker does not copy topics whose names begin with __ or a dot, or end in heartbeats.
     - name: user
       lostBy: [promotion]
-      text: The users in the values have new passwords. Other users keep their ACLs, but must be created again.
+      text: Users in the values that the portal has neither created nor rotated may have new passwords. Those made by hand keep their ACLs, but must be created again.
   values:
     - {path: external, reason: Its node ports and its host belong to the original.}
+    - {path: service, reason: Its public addresses belong to the original.}
 volumeBackups:
   - {when: {path: standby.follow, equals: true}, unsupported: A standby is backed up once it is promoted.}
   - when: {path: backup.records, equals: true}
@@ -253,6 +263,8 @@ conformance:
     resources: {cpu: 200m, memory: 768Mi}
     persistence: {size: 1Gi}
     controller: {resources: {cpu: 100m, memory: 512Mi}, persistence: {size: 1Gi}}
+    auth: {mechanism: SCRAM-SHA-512}
+    users: [{name: reader, topics: [ledger], may: [read]}]
     topics: {declared: [{name: ledger, partitions: 3}]}
   ledger: {script: ledger.sh, write: sh -c "$SCRIPT" ledger write, read: sh -c "$SCRIPT" ledger read}
 probe:
@@ -268,16 +280,19 @@ probe:
         exec 9>/tmp/run/probe.lock
         flock 9  # two probes would share the topic, and the broker's memory
         [ "$1" != PLAIN ] || module=plain.PlainLoginModule
+        user=$(cat /etc/kafka/auth/login-name 2>/dev/null || echo "$APP_USER")  # charts before 1.12.0 have only one login
+        password=$(cat /etc/kafka/auth/login-password 2>/dev/null || cat /etc/kafka/auth/password)
         {
-          if [ -e /etc/kafka/tls/tls.crt ]; then
+          if [ -d /etc/kafka/tls ]; then
+            awk 1 /etc/kafka/tls/*.crt >/tmp/run/trusted.pem
             protocol=SASL_SSL
-            printf '%s\n' ssl.truststore.type=PEM ssl.truststore.location=/etc/kafka/tls/tls.crt ssl.endpoint.identification.algorithm=
+            printf '%s\n' ssl.truststore.type=PEM ssl.truststore.location=/tmp/run/trusted.pem ssl.endpoint.identification.algorithm=
           fi
           printf '%s\n' security.protocol=$protocol "sasl.mechanism=$1" default.api.timeout.ms=20000 request.timeout.ms=10000 \
-            "sasl.jaas.config=org.apache.kafka.common.security.$module required username=\"$APP_USER\" password=\"$(cat /etc/kafka/auth/password)\";"
+            "sasl.jaas.config=org.apache.kafka.common.security.$module required username=\"$user\" password=\"$password\";"
         } >$login
         fail() { say "Kafka does not $1: $(grep -E 'Exception|Error' <<<"$said" | tail -n 1 | sed -E 's/^.*(Exception|topic command ): //')"; exit 1; }
-        said=$(kafka topics --create --if-not-exists --topic $topic --partitions 1 --config cleanup.policy=delete 2>&1) || fail "let $APP_USER create a topic"
+        said=$(kafka topics --create --if-not-exists --topic $topic --partitions 1 --config cleanup.policy=delete 2>&1) || fail "let $user create a topic"
         trap 'kafka topics --delete --topic $topic >/dev/null 2>&1' EXIT
         said=$(kafka console-producer --topic $topic --sync --command-property acks=all --command-property delivery.timeout.ms=20000 \
           --max-block-ms 20000 --message-send-max-retries 100 <<<written 2>&1) || fail "take writes"
@@ -319,7 +334,8 @@ reports:
 credentials: [username, password, bootstrap-servers, security-protocol, sasl-mechanism]
 endpoints:
   - {name: kafka, service: "{fullname}", port: 9092, scope: inside, protocol: tcp, forward: {port: 19092, nodes: replicas}}
-outside: {enabled: external.enabled, tls: tls.enabled}
+outside: {enabled: external.enabled, tls: [tls.enabled, tls.secret]}
+public: {when: {path: tls.secret, equals: ""}, endpoint: public, uri: "SASL_SSL://{host}:{port}", addresses: service.addresses}
 snippets:
   - id: python-machine
     title: Python
@@ -358,9 +374,10 @@ snippets:
     language: properties
     when: {path: tls.enabled, equals: true}
     text: |
-      # Added to the file above, when the binding has an entry certificates: the authority, where it is one of your own.
+      # Added to the file above. If that has SASL_PLAINTEXT, change its port to 9097.
+      security.protocol=SASL_SSL
       ssl.truststore.type=PEM
-      ssl.truststore.location=/bindings/kafka/certificates
+      ssl.truststore.location=/bindings/kafka/ca.crt
   - id: python
     for: cluster
     title: Python
@@ -371,9 +388,9 @@ snippets:
       producer = Producer({
           "bootstrap.servers": "{host}:{port}", "security.protocol": "{security_protocol}", "sasl.mechanism": "{sasl_mechanism}",
           "sasl.username": "{username}", "sasl.password": open("{password_file}").read().strip(), "acks": "all",
-          # With TLS and an authority of your own: "ssl.ca.location": "/bindings/kafka/certificates", an entry of the binding.
+          # With TLS: "ssl.ca.location": "/bindings/kafka/ca.crt", an entry of the binding.
       })
   - {id: console, for: cluster, title: Console, language: shell, text: "kafka-console-producer.sh --bootstrap-server {host}:{port} --command-config client.properties --topic NAME"}
 notes: >-
-  Clients outside the cluster need external.enabled or a forwarded port, because Kafka sends them to the address of each broker.
+  Clients outside the cluster need Make public, external.enabled or a forwarded port, because Kafka sends them to the address of each broker.
   After going from one broker to three, the topics that exist keep their one replica.

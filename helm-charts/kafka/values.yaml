@@ -16,15 +16,22 @@ scaleIn:
   confirmed: false             # true: the records of the brokers being removed have been moved off
 
 auth:
-  mechanism: PLAIN             # SASL mechanism for clients: PLAIN or SCRAM-SHA-512
+  mechanism: PLAIN             # of the user below: PLAIN or SCRAM-SHA-512; the others have SCRAM-SHA-512
   username: app                # has all permissions
   password: ""                 # empty: generated, and kept when the release is uninstalled
   internalPassword: ""         # between the brokers; empty: generated and kept
+  loginPasswords: ""           # written by the portal when it rotates a password
   seed: ""                     # for rendering without cluster access: unset secrets are derived from it, the same on every render
-users: []                      # additional users: - {name: shop, topics: [orders], may: [read, write], groups: [shop], transactions: [shop-*]}
+users: []                      # additional users: - {name: shop, access: write, topics: [orders], groups: [shop], producerByteRate: 1048576}
 tls:
-  enabled: false               # encrypts client traffic; inter-broker traffic is unchanged
-  secret: ""                   # with tls.crt and tls.key (PEM, PKCS#8), as cert-manager creates it
+  enabled: false               # TLS at the port 9097; the portal turns it on for new services
+  required: false              # of clients outside the cluster
+  requiredInside: false        # at the port 9092 too, which the bindings name
+  secret: ""                   # your own tls.crt and tls.key (PEM, PKCS#8); TLS is then required of all clients
+  hosts: []                    # more names and IP addresses for the generated certificate
+  authority: ""                # BASE64-OF-KEY.BASE64-OF-CERTIFICATE, both PEM; empty: generated and kept
+  resources: {cpu: 5m, cpuLimit: 100m, memory: 16Mi}   # of the sidecar that signs the certificate
+  image: {registry: docker.io, repository: library/python, tag: 3.13-slim, digest: ""}
 
 clusterId: ""                  # empty: generated at the first install, and kept with the data
 
@@ -58,6 +65,13 @@ external:                      # for clients outside the cluster: one node port 
   firstNodePort: 31090         # broker 0 has this port, broker 1 the next …
   host: ""                     # empty: each node's own address
 
+service:                       # for clients outside the cluster, with TLS; the portal's Make public sets it
+  type: ClusterIP              # LoadBalancer: one for each broker
+  allowedAddresses: []
+  annotations: {}
+  loadBalancers: 0             # at least this many, so that brokers have their addresses before they are added
+  addresses: []                # which the brokers advertise: - {service: NAMESPACE/NAME-public-0, host: 203.0.113.7}
+
 standby:                       # a copy on another cluster that MirrorMaker 2 keeps up to date
   allowed: false               # true: the application's user has ACLs for everything in place of being a super user, so it can be fenced
   follow: false                # true: this is such a copy; the portal sets it, and source
@@ -90,6 +104,7 @@ image:
 terminationGracePeriodSeconds: 180
 
 # The kit's defaults follow. They are generated: to change a block, move it above this line.
+logins: {}                     # written by the portal when it rotates a password
 networkPolicy: {enabled: true, clients: cluster, namespaces: []}   # namespaces: also allowed, for clients: namespace
 nodeSelector: {}
 tolerations: []

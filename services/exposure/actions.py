@@ -12,7 +12,7 @@ from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
 from anywhere.operations import actions as operations
 from anywhere.operations.models import Operation
-from catalog.rules.values import find
+from catalog.rules.values import find, put
 from services.core.access import check_reach
 from services.core.actions import service_requests
 from services.core.models import Service
@@ -49,14 +49,16 @@ def request_private(service: Service, user: User) -> Operation:
     def patch(row: Service) -> dict[str, Any]:
         if not selectors.is_outside(row):
             raise errors.NotPublishable(f"{row.name} is not public.")
-        if not selectors.declared(row):
+        if not selectors.has_outside_service(row):
             raise errors.NotPublishable(f"{row.name} is public by one of its own settings. Turn that off.")
         history = [row.values, *row.revisions.order_by("-number").values_list("values", flat=True)]
         clients = (find(values, "networkPolicy.clients") for values in history)
         before = next((one for one in clients if one != "anywhere"), None)
-        return {
+        closed = {
             "service": dict.fromkeys(("type", "nodePort", "allowedAddresses")),
             "networkPolicy": {"clients": before},
         }
+        path = selectors.declared(row).get("addresses")
+        return put(closed, path, None) if path else closed
 
     return service_requests.request_patch(service, user, "Make private", patch)

@@ -6,12 +6,12 @@ from datetime import UTC, datetime
 from typing import Any
 
 from anywhere.clusters.operations import inventory
-from anywhere.kubernetes.objects import name_of
+from anywhere.kubernetes.objects import name_of, text_at
 from anywhere.operations.errors import CheckAgain
 from anywhere.operations.models import Operation
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
-from catalog.rules.values import find
+from catalog.rules.values import find, put
 from services.core.actions.service_requests import request_patch
 from services.core.models import Service
 from services.core.operations import children
@@ -20,7 +20,7 @@ from services.core.operations.release.live_objects import read_live_objects
 from services.core.operations.release.opened_release import opened_release
 from services.core.rules.network import connection
 from services.core.selectors.effective_values import merged_values
-from services.exposure import errors
+from services.exposure import errors, selectors
 
 STEPS = (
     ("open", "Require TLS, and admit the allowed addresses"),
@@ -47,14 +47,19 @@ def make_public(run: Run) -> None:
     )
     if not run.is_done("address"):
         with run.step("address"):
-            run.save_checkpoint(hosts=_hosts(run))
+            addresses = _addresses(run)
+            run.save_checkpoint(hosts=list(dict.fromkeys(entry["host"] for entry in addresses)), addresses=addresses)
     hosts, named = run.checkpoint["hosts"], "Add the public address to the certificate"
+    path = selectors.declared(service).get("addresses")
 
     def with_hosts(row: Service) -> dict[str, Any]:
-        return {"tls": {"hosts": list(dict.fromkeys([*find(merged_values(row), "tls.hosts"), *hosts]))}}
+        patch = {"tls": {"hosts": list(dict.fromkeys([*find(merged_values(row), "tls.hosts"), *hosts]))}}
+        return put(patch, path, run.checkpoint["addresses"]) if path else patch
 
     def request() -> Operation | None:
-        is_known = set(hosts) <= set(find(merged_values(service), "tls.hosts"))
+        values = merged_values(service)
+        is_advertised = not path or find(values, path) == run.checkpoint["addresses"]
+        is_known = is_advertised and set(hosts) <= set(find(values, "tls.hosts"))
         return None if is_known else request_patch(service, None, named, with_hosts)
 
     if children.delegate_in_turn(run, "certificate", request, summary=named):
@@ -66,13 +71,16 @@ def make_public(run: Run) -> None:
     run.result = {"hosts": hosts}
 
 
-def _hosts(run: Run) -> list[str]:
+def _addresses(run: Run) -> list[dict[str, str]]:
+    """Return the Service and host of each load balancer, once all have one."""
     with opened_release(run) as (service, gateways, manifest):
         services = [one for one in manifest if one.get("kind") == "Service"]
         live = read_live_objects(gateways.kubernetes, services, service.namespace, events=False).objects
-    if hosts := list(dict.fromkeys(point["host"] for point in connection.addresses(live))):
+    pairs = dict.fromkeys((point["service"], point["host"]) for point in connection.addresses(live))
+    balanced = {name_of(entry) for entry in services if text_at(entry, "spec", "type") == "LoadBalancer"}
+    if pairs and balanced <= {name for name, _ in pairs}:
         inventory.read_soon(service.cluster_id)
-        return hosts
+        return [{"service": f"{service.namespace}/{name}", "host": host} for name, host in pairs]
     opened = children.find(run)
     if (
         opened

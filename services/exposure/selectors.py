@@ -26,21 +26,30 @@ def why_not(service: Service) -> str:
     return "" if service.is_running else errors.NOT_RUNNING
 
 
-def _outside_paths(service: Service) -> dict[str, str]:
+def _outside_paths(service: Service) -> dict[str, Any]:
     return dict(service_details.definition_with(service, "outside").get("outside") or {})
+
+
+def has_outside_service(service: Service) -> bool:
+    """Return whether `service.type` of a package with `public` gives it a node port or a load balancer."""
+    if not declared(service):
+        return False
+    return bool(find(effective_values.merged_values(service), "service.type", "ClusterIP") != "ClusterIP")
 
 
 def is_outside(service: Service) -> bool:
     """Return whether the values of a package with `public` or `outside` give it a node port or a load balancer."""
-    if paths := _outside_paths(service):
-        return bool(find(effective_values.merged_values(service), paths["enabled"]))
-    return bool(declared(service)) and find(effective_values.merged_values(service), "service.type") != "ClusterIP"
+    path = _outside_paths(service).get("enabled")
+    return bool(path and find(effective_values.merged_values(service), path)) or has_outside_service(service)
 
 
 def is_clear_text(service: Service) -> bool:
     """Return whether clients from outside the cluster can connect without TLS."""
-    required = _outside_paths(service).get("tls", "tls.required")
-    return is_outside(service) and not find(effective_values.merged_values(service), required)
+    if not is_outside(service):
+        return False
+    values, own = effective_values.merged_values(service), _outside_paths(service).get("tls", "tls.required")
+    paths = [own] if isinstance(own, str) else own
+    return not (find(values, "tls.required") or all(find(values, path) for path in paths))
 
 
 def describe(service: Service) -> dict[str, Any]:

@@ -15,6 +15,7 @@ from anywhere.accounts.models import User
 from anywhere.lib.errors import UserFault
 from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation, State
+from catalog.rules import validation
 from services.backups.operations.before_changes import is_backed_up
 from services.core import errors as core_errors
 from services.core.access import check_reach
@@ -51,8 +52,20 @@ def _request_entry(service: Service, user: User, summary: str, patch: Mapping[st
         raise errors.NameRefused.of_field("name", error.detail.partition(": ")[2]) from None
 
 
+def _parse_options(service: Service, texts: Mapping[str, str]) -> dict[str, Any]:
+    offered, parsed = selectors.options(service), {}
+    for key, text in texts.items():
+        if key not in offered:
+            way = f"Choose among {', '.join(offered)}." if offered else "Leave it out."
+            raise errors.OptionRefused.of_field("options", f"The users of {service.name} have no option {key}. {way}")
+        parsed[key] = rules.parse_option(text, offered[key])
+        if problems := validation.problems({"properties": offered}, {key: parsed[key]}):
+            raise errors.OptionRefused.of_field(f"options.{key}", validation.described(problems))
+    return parsed
+
+
 @transaction.atomic
-def request_user(service: Service, user: User, *, name: str, access: str, database: str = "") -> Operation:
+def request_user(service: Service, user: User, *, name: str, access: str, database: str = "", options: Mapping[str, str] | None = None) -> Operation:
     """Return the change that creates a user."""
     row = _checked(service)
     levels, known = selectors.declared(row)["access"], selectors.databases(row)
@@ -64,7 +77,7 @@ def request_user(service: Service, user: User, *, name: str, access: str, databa
     if database and database not in known:
         way = f"Choose one of {', '.join(known)}, or create it first." if known else "Leave it out."
         raise errors.NameRefused.of_field("database", f"{row.name} has no database {database}. {way}")
-    entry = {"name": name, **levels[access], **({"database": database} if database else {})}
+    entry = {"name": name, **levels[access], **_parse_options(row, options or {}), **({"database": database} if database else {})}
     patch = rules.created(passwords(row), name, new_password()) | {"users": [*merged_values(row)["users"], entry]}
     return _request_entry(row, user, f"Create the user {name}", patch)
 

@@ -29,6 +29,13 @@ class NameRefused(UserFault):
     title = "This name cannot be used"
 
 
+class OptionRefused(UserFault):
+    """The package's users have no such option, or its value does not fit."""
+
+    code = "access.invalid_option"
+    title = "This option cannot be used"
+
+
 def in_use(what: str, names: Iterable[str], way: str) -> AccessRefused:
     """Return the error of deleting what others need."""
     return AccessRefused(f"{what} is needed by {', '.join(sorted(names))}. {way}")

@@ -30,10 +30,23 @@ def other_slot(entry: Mapping[str, str]) -> str:
     return "a" if entry.get("slot") == "b" else "b"
 
 
-def access_of(entry: Values, levels: Mapping[str, Values]) -> str:
+def access_of(entry: Values, levels: Mapping[str, Values], options: Collection[str] = ()) -> str:
     """Return the level that an entry of `users` has, "custom" if it has none of them."""
-    given = {key: value for key, value in entry.items() if key not in ("name", "database")}
+    given = {key: value for key, value in entry.items() if key not in ("name", "database", *options)}
     return next((level for level, keys in levels.items() if given == keys), "custom" if given else "write")
+
+
+def parse_option(text: str, schema: Values) -> str | int | list[str]:
+    """Return the value of a user's option. Text that does not fit its type stays text, for the schema to refuse."""
+    if schema.get("type") == "array":
+        return text.replace(",", " ").split()
+    return int(text) if schema.get("type") == "integer" and text.isdecimal() else text
+
+
+def format_options(entry: Values, options: Collection[str]) -> dict[str, str]:
+    """Return the options that an entry of `users` has, as `parse_option` reads them."""
+    given = {key: entry[key] for key in options if key in entry}
+    return {key: ", ".join(map(str, value)) if isinstance(value, list) else str(value) for key, value in given.items()}
 
 
 def database_of_app(merged: Values, home: str, namespace: str, name: str) -> str:

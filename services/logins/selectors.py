@@ -19,6 +19,12 @@ def declared(service: Service) -> dict[str, Any]:
     return dict(service.version.definition.get("users") or {})
 
 
+def options(service: Service) -> dict[str, dict[str, Any]]:
+    """Return the schema of each further key that a new user can have."""
+    schemas = find(service.version.schema, "properties.users.items.properties") or {}
+    return {key: schemas.get(key, {}) for key in declared(service).get("options", ())}
+
+
 def why_not(service: Service, part: str = "users") -> str:
     """Return why the service's users, or its databases, cannot be changed; "" if they can."""
     if part not in service.version.definition:
@@ -58,11 +64,13 @@ def apps_by_user(service: Service) -> dict[str, list[Service]]:
 def describe(service: Service) -> dict[str, Any]:
     """Return the users with their access and bound services, and what can be created."""
     levels, values = declared(service).get("access", {}), effective_values.merged_values(service)
-    listed = {one["name"]: rules.access_of(one, levels) for one in values.get("users") or []} if levels else {}
+    listed = {entry["name"]: entry for entry in values.get("users") or []} if levels else {}
+    offered = options(service)
     entries, apps = logins.entries(values), apps_by_user(service) if levels else {}
     results = [
         {
-            "name": name, "database": database, "access": listed.get(name, "owner"),
+            "name": name, "database": database, "options": rules.format_options(listed.get(name, {}), offered),
+            "access": rules.access_of(listed[name], levels, offered) if name in listed else "owner",
             "origin": "listed" if name in listed else "binding" if number else "main",
             "used_by": apps[name], "rotated_at": entries.get(name, {}).get("rotatedAt"),
             "is_rotating": "other" in entries.get(name, {}),
@@ -72,6 +80,10 @@ def describe(service: Service) -> dict[str, Any]:
     return {
         "refusal": why_not(service), "results": results, "levels": list(levels), "databases": databases(service),
         "after_leak": declared(service).get("afterLeak", ""),
+        "options": [
+            {"name": key, "title": schema.get("title", key), "description": schema.get("description", "")}
+            for key, schema in offered.items()
+        ],
     }  # fmt: skip
 
 

@@ -68,7 +68,7 @@ def start(tmp_path: Path, inner: socket.socket) -> Start:
     program(tmp_path / "opt/kafka/bin/kafka-storage.sh", 'echo "storage $*"')
     program(tmp_path / "bin/sleep", "")
     (tmp_path / "etc/kafka/auth").mkdir(parents=True)
-    for secret in ("internal-password", "password", "cluster-id"):
+    for secret in ("internal-password", "logins", "cluster-id"):
         (tmp_path / "etc/kafka/auth" / secret).write_text("x" * 22)
 
     def run(

@@ -15,14 +15,16 @@ mechanism=SCRAM-SHA-512 module=scram.ScramLoginModule protocol=SASL_PLAINTEXT
 if grep -qs '^listener.name.client.sasl.enabled.mechanisms=PLAIN' /etc/kafka/settings/{node,broker}.properties; then
   mechanism=PLAIN module=plain.PlainLoginModule
 fi
+user=$(cat /etc/kafka/auth/login-name 2>/dev/null || echo "$APP_USER")  # charts before 1.12.0 have only one login
+password=$(cat /etc/kafka/auth/login-password 2>/dev/null || cat /etc/kafka/auth/password)
 {
-  if [ -e /etc/kafka/tls/tls.crt ]; then
+  if [ -d /etc/kafka/tls ]; then
     protocol=SASL_SSL
     awk 1 /etc/kafka/tls/*.crt >/tmp/run/trusted.pem
     printf '%s\n' ssl.truststore.type=PEM ssl.truststore.location=/tmp/run/trusted.pem ssl.endpoint.identification.algorithm=
   fi
   printf '%s\n' security.protocol=$protocol sasl.mechanism=$mechanism \
-    "sasl.jaas.config=org.apache.kafka.common.security.$module required username=\"$APP_USER\" password=\"$(cat /etc/kafka/auth/password)\";"
+    "sasl.jaas.config=org.apache.kafka.common.security.$module required username=\"$user\" password=\"$password\";"
 } >$login
 
 # Prints NAME PARTITIONS REPLICAS for each topic.

@@ -30,7 +30,7 @@ CLIENT = """confluent-kafka==2.16.2 \\
   --hash=sha256:f369a3ac057506aa93f8699175d74474520a719673927d63427a0de3d0e805e0
 """  # for Python 3.13 on x86-64 and ARM64
 SETTINGS, PACKAGES = Path("/etc/kafka/settings"), Path("/tmp/client")
-TLS, PASSWORD, TRUSTED = Path("/etc/kafka/tls"), Path("/etc/kafka/auth/password"), Path("/tmp/trusted.pem")
+TLS, AUTH, TRUSTED = Path("/etc/kafka/tls"), Path("/etc/kafka/auth"), Path("/tmp/trusted.pem")
 RECORD, HEADER = (
     struct.Struct(">qqiii"),
     struct.Struct(">ii"),
@@ -76,6 +76,13 @@ def results(futures: Mapping[Any, Future[Any]]) -> dict[Any, Any]:
     return {key: future.result() for key, future in futures.items()}
 
 
+def main_login() -> tuple[str, str]:
+    """Return the name and password that the main user has now. Charts before 1.12.0 have only one login."""
+    if (AUTH / "login-name").exists():
+        return (AUTH / "login-name").read_text(), (AUTH / "login-password").read_text()
+    return os.environ["APP_USER"], (AUTH / "password").read_text()
+
+
 class Brokers:
     """The service, as its application user sees it. `settings` have its address, and may name another user."""
 
@@ -83,10 +90,11 @@ class Brokers:
         self.seconds, self.connection_error = seconds, ""
         self.backup = json.loads((SETTINGS / "backup.json").read_text())
         self.kafka, self.api = import_module("confluent_kafka"), import_module("confluent_kafka.admin")
+        user, password = main_login()
         self.login = {
             "security.protocol": "SASL_PLAINTEXT", "log_level": 2,
-            "sasl.mechanism": self.backup["mechanism"], "sasl.username": os.environ["APP_USER"],
-            "sasl.password": PASSWORD.read_text(), "error_cb": self._note,
+            "sasl.mechanism": self.backup["mechanism"], "sasl.username": user,
+            "sasl.password": password, "error_cb": self._note,
         }  # fmt: skip
         if certificates := [path.read_text() for path in (TLS / "ca.crt", TLS / "tls.crt") if path.exists()]:
             TRUSTED.write_text("\n".join(certificates))

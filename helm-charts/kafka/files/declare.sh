@@ -1,15 +1,16 @@
 #!/bin/bash
-# Applies what is declared: users with their passwords and ACLs, topics with their settings. Idempotent.
+# Applies what is declared: users with their passwords, ACLs and quotas, topics with their settings. Idempotent.
 # Each line of DECLARATIONS is one of these:
-#   cluster-wide NAME VALUE | owner USER | user NAME SECRET | allow USER topic|group|transactional-id NAME OPERATIONS
+#   cluster-wide NAME VALUE | owner USER | user LOGIN | allow LOGIN topic|group|transactional-id|cluster NAME OPERATIONS
+#   quota LOGIN NAME VALUE | copy LOGIN NEW-LOGIN, which gets the ACLs and quotas that the first was given by hand
 #   topic NAME PARTITIONS REPLICAS SETTING=VALUE…
 #
-# It removes the users, ACLs and settings that it has declared before and no longer does, and nothing else. Its inventory is in Kafka's
+# It removes the users, ACLs, quotas and settings that it has declared before and no longer does, and nothing else. Its inventory is in Kafka's
 # metadata, so it follows the data through a failed job, a rollback and a reinstall: each entry is the name in an ACL that denies
 # something to a user who does not exist. An entry is added before what it stands for, and removed after it. It is one of:
-#   user/NAME | setting/TOPIC/NAME | acl/RESOURCE-TYPE/NAME/PATTERN/PRINCIPAL/*/allow/OPERATION, which backups leave out
-# These are added last, and tell the next job whether a declared retention has changed:
-#   applied/TOPIC/NAME=VALUE | applied/all, which a service lacks until a job has recorded its values
+#   user/LOGIN | quota/LOGIN/NAME | setting/TOPIC/NAME | acl/RESOURCE-TYPE/NAME/PATTERN/PRINCIPAL/*/allow/OPERATION, which backups leave out
+# These are added last, and tell the next job whether a declared retention or password has changed:
+#   password/LOGIN/DIGEST | applied/TOPIC/NAME=VALUE | applied/all, which a service lacks until a job has recorded its values
 # shellcheck disable=SC2086,SC2154  # admin.sh sets login and servers, which are several words
 set -efuo pipefail
 trap 'exit 143' TERM  # a job that was replaced must not grant what its successor revokes
@@ -51,9 +52,51 @@ acl_entries() {
   for operation in ${4//,/ }; do echo "acl/${type^^}/$resource/$pattern/User:$1/*/allow/${operation^^}"; done
 }
 
+# change_acls OPTION…: adds or removes the ACLs whose entries it reads. One command takes all resources with the same rule.
+change_acls() {
+  local entry key rule type name pattern principal host permission operations resources
+  local -A by_resource=() by_rule=()
+  while IFS= read -r entry; do
+    say "${1#--} $entry"
+    by_resource[${entry%/*}]+=" --operation ${entry##*/}"
+  done
+  for key in "${!by_resource[@]}"; do
+    [[ $key =~ ^acl/(.*)/((LITERAL|PREFIXED)/User:.*)$ ]]
+    rule="${BASH_REMATCH[2]}/${by_resource[$key]//_/}"
+    by_rule[$rule]+=${BASH_REMATCH[1]}$'\n'
+  done
+  for rule in "${!by_rule[@]}"; do
+    IFS=/ read -r pattern principal host permission operations <<<"$rule"
+    resources=()
+    while IFS= read -r entry; do
+      type=${entry%%/*} name=${entry#*/}
+      case $type in
+        CLUSTER) resources+=(--cluster) ;;
+        USER) resources+=("--user-principal=$name") ;;
+        *) type=${type,,}; resources+=("--${type//_/-}=$name") ;;
+      esac
+    done <<<"${by_rule[$rule]%$'\n'}"
+    kafka acls "$@" "${resources[@]}" --resource-pattern-type "$pattern" "--$permission-principal" "$principal" "--$permission-host" "$host" \
+      $operations >/dev/null </dev/null
+  done
+}
+
+# by_hand LOGIN OTHER: prints the entries of the ACLs that were made by hand for a login, as those of the other.
+by_hand() {
+  sort -u /tmp/run/declared /tmp/run/made | comm -13 - /tmp/run/acls |
+    sed -nE "s#/User:${1//./[.]}(/[^/]+/[a-z]+/[A-Z_]+)\$#/User:$2\1#p" | sort -u
+}
+
+# Fails while the mounted Secret is older than the declarations.
+password() { awk -v name="$1" '$1 == name {print $2; found = 1} END {exit !found}' /etc/kafka/auth/logins; }
+
+# The internal password keeps those who can list ACLs from testing guesses against the digest.
+password_entry() { echo "password/$1/$({ password "$1"; cat /etc/kafka/auth/internal-password; } | sha256sum | cut -c 1-24)"; }
+
 # Prints the entries of the inventory for what is declared now.
 entries() {
-  declarations user | while read -r name _; do echo "user/$name"; done
+  declarations user | while read -r name; do echo "user/$name"; password_entry "$name"; done
+  declarations quota | while read -r name key _; do echo "quota/$name/$key"; done
   declarations allow | while read -r grant; do acl_entries $grant; done
   declarations topic | while read -r name _ _ settings; do
     for setting in $settings; do echo "setting/$name/${setting%%=*}"; done
@@ -92,7 +135,7 @@ for name in $(declarations owner); do  # in place of a super user, whom the fenc
     kafka acls --add --deny-principal 'User:*' --group '*' --operation Read >/dev/null
   fi
   say "$name may do everything"
-  kafka acls --add --allow-principal "User:$name" --operation All --cluster --topic '*' --group '*' --transactional-id '*' >/dev/null
+  kafka acls --add --allow-principal "User:$name" --allow-principal "User:$name.b" --operation All --cluster --topic '*' --group '*' --transactional-id '*' >/dev/null
 done
 
 entries | sort -u >/tmp/run/declared
@@ -102,38 +145,53 @@ kafka acls --list | awk -F ', [a-zA-Z]+=' '{sub(/^[^=]*=/, ""); sub(/[)][`: ]*$/
   NF == 4 {print "acl/" resource "/" $1 "/" $2 "/" tolower($4) "/" $3}' | sort -u >/tmp/run/acls
 sed -n "s|^acl/TRANSACTIONAL_ID/\([^ ]*\)/LITERAL/$keeper/.*|\1|p" /tmp/run/acls | sort -u >/tmp/run/made
 comm -13 /tmp/run/declared /tmp/run/made >/tmp/run/obsolete
-inventory "$(comm -23 /tmp/run/declared /tmp/run/made | grep -v ^applied/)" --add
+inventory "$(comm -23 /tmp/run/declared /tmp/run/made | grep -vE '^(applied|password)/')" --add
 
-while read -r name type target operations; do
-  [ -n "$(acl_entries "$name" "$type" "$target" "$operations" | sort -u | comm -23 - /tmp/run/acls)" ] || continue
-  say "$name may $operations $type $target"
-  parse_resource "$target"
-  kafka acls --add --allow-principal "User:$name" --operation ${operations//,/ --operation } "--$type" "$resource" --resource-pattern-type $pattern >/dev/null
-done < <(declarations allow)
-
+while read -r from to; do
+  comm -23 <(by_hand "$from" "$to") /tmp/run/acls | change_acls --add
+  comm -13 <(by_hand "$from" "$to") <(by_hand "$to" "$to") | change_acls --remove --force
+done < <(declarations copy)
+comm -23 /tmp/run/declared /tmp/run/acls | sed -n '/^acl\//p' | change_acls --add
 # After the new grants, so that a narrowed user keeps working; before passwords and topics, which take long and may be refused.
-while IFS=/ read -r _ type resource pattern principal _ _ operation; do
-  type=${type,,}
-  say "${principal#User:} may no longer ${operation,,} $type $resource"
-  kafka acls --remove --force --allow-principal "$principal" --operation "$operation" "--${type//_/-}" "$resource" --resource-pattern-type "$pattern" >/dev/null
-done < <(comm -12 /tmp/run/obsolete /tmp/run/acls)
+comm -12 /tmp/run/obsolete /tmp/run/acls | change_acls --remove --force
+
+users=
+[ -z "$(declarations user; declarations copy; obsolete user)" ] || users=$(kafka configs --describe --entity-type users)
+has_password() { grep -q "user-principal '${1//./[.]}' are .*SCRAM-SHA-512" <<<"$users"; }
 
 for name in $(obsolete user); do
   say "user $name is removed"
-  [ -v users ] || users=$(kafka configs --describe --entity-type users)
-  if grep -q "user-principal '$name' are .*SCRAM-SHA-512" <<<"$users"; then
-    kafka configs --alter --entity-type users --entity-name "$name" --delete-config SCRAM-SHA-512 >/dev/null
-  fi
+  if has_password "$name"; then kafka configs --alter --entity-type users --entity-name "$name" --delete-config SCRAM-SHA-512 >/dev/null; fi
 done
 
-while read -r name secret; do
+# Prints the quotas that a login has, as NAME=VALUE.
+quotas() {
+  sed -n "s/^Quota configs for user-principal '${1//./[.]}' are //p" <<<"$users" | tr , '\n' | tr -d ' ' |
+    awk -F = 'NF == 2 {printf "%s=%.15g\n", $1, $2}' | sort
+}
+
+for name in $({ declarations quota; obsolete quota | tr / ' '; declarations copy | cut -d ' ' -f 2; } | cut -d ' ' -f 1 | sort -u); do
+  from=$(declarations copy | awk -v name="$name" '$2 == name {print $1}')
+  wanted=$({ quotas "${from:-$name}"; obsolete "quota/$name"; declarations "quota ${name//./[.]}" | tr ' ' =; } |
+    awk -F = '{last[$1] = $2} END {for (key in last) if (last[key] != "") print key "=" last[key]}' | sort)
+  [ "$wanted" != "$(quotas "$name")" ] || continue
+  say "quotas of $name:" ${wanted:-none}
+  removed=$(comm -23 <(quotas "$name" | cut -d = -f 1) <(cut -d = -f 1 <<<"$wanted"))
+  kafka configs --alter --entity-type users --entity-name "$name" \
+    ${wanted:+--add-config ${wanted//$'\n'/,}} ${removed:+--delete-config ${removed//$'\n'/,}} >/dev/null
+done
+
+for name in $(declarations user); do
+  if has_password "$name" && grep -qxF "$(password_entry "$name")" /tmp/run/made; then continue; fi
   say "user $name"
+  secret=$(password "$name")
+  inventory "$(grep "^password/${name//./[.]}/" /tmp/run/obsolete)" --remove --force  # first, or a rollback after a failure would skip this login
   # Read from a file to keep the password off the command line; it is also redacted from the command's output.
-  printf 'SCRAM-SHA-512=iterations=8192,password=%s\n' "$(cat "/etc/kafka/auth/$secret")" >/tmp/run/user.properties
+  printf 'SCRAM-SHA-512=iterations=8192,password=%s\n' "$secret" >/tmp/run/user.properties
   kafka configs --alter --entity-type users --entity-name "$name" --add-config-file /tmp/run/user.properties 2>&1 >/dev/null |
     sed 's/password=.*/password=…/' >&2
   rm /tmp/run/user.properties
-done < <(declarations user)
+done
 
 # A topic that is no longer declared keeps its settings: the default retention might delete its records.
 while read -r name partitions replicas settings; do
@@ -179,6 +237,6 @@ while read -r name partitions replicas settings; do
   [ ${#changes[@]} = 0 ] || kafka configs --alter --entity-type topics --entity-name "$name" "${changes[@]}" >/dev/null
 done < <(declarations topic)
 
-inventory "$(comm -23 /tmp/run/declared /tmp/run/made | grep ^applied/)" --add
+inventory "$(comm -23 /tmp/run/declared /tmp/run/made | grep -E '^(applied|password)/')" --add
 inventory "$(cat /tmp/run/obsolete)" --remove --force
 say "all declarations are applied"

@@ -14,8 +14,12 @@ case ${1:-} in
     flock 9
     topics=$(kafka topics --list --exclude-internal)
     grep -xEf /etc/kafka/settings/not-mirrored <<<"$topics" | grep -vx __anywhere_probe | sed 's/^/topic /' || true
+    # These have their passwords in the values, which the standby takes over.
+    kept=$(while read -r name password; do
+      [ "$password" = "$(cat "/etc/kafka/auth/user-$name" 2>/dev/null)" ] || echo "user $name"
+    done </etc/kafka/auth/logins)
     kafka configs --describe --entity-type users | sed -nE "s/^SCRAM credential configs for user-principal '(.*)' are .*/user \1/p" |
-      { grep -vxF "user $APP_USER" || true; } ;;
+      { grep -vxF "$kept" || true; } ;;
 
   # The mirror asks the source itself how far it is.
   position) cat /etc/kafka/auth/cluster-id ;;

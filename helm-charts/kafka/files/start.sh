@@ -24,18 +24,23 @@ config=/tmp/run/server.properties
   echo "listener.name.controller.plain.sasl.jaas.config=$inner$(user node "$(secret internal-password)");"
 } >$config
 
-advertised=CONTROLLER://$self:9093
+advertised=CONTROLLER://$self:9093 certificate=()
 if [ "$ROLE" != controller ]; then
   # With port forwarding all nodes are on the client's own machine, so each needs a different port.
   clients=CLIENT://$self:9092,INTERNAL://$self:9094,FORWARDED://127.0.0.1:$((19092 + ordinal))
   if [ -n "${EXTERNAL_PORT:-}" ]; then clients+=,EXTERNAL://$EXTERNAL_HOST:$((EXTERNAL_PORT + ordinal)); fi
+  if [ -e /tls/server.pem ]; then clients+=,TLS://$self:9097 certificate=(/tls/server.pem); fi
+  if [ -n "${PUBLIC_HOSTS:-}" ]; then clients+=,PUBLIC://$(cut -d ' ' -f $((ordinal + 1)) <<<"$PUBLIC_HOSTS"):9098; fi
   if [ "$ROLE" = node ]; then advertised=$clients,$advertised; else advertised=$clients; fi
-  outer="$login$(user "$APP_USER" "$(secret password)");"
+  outer=$login
+  while read -r name password; do
+    if [ "${name%.b}" = "$APP_USER" ]; then outer+=$(user "$name" "$password"); fi
+  done </etc/kafka/auth/logins
   {
     if [ -n "${ZONE:-}" ]; then echo "broker.rack=$ZONE"; fi
     echo "listener.name.internal.plain.sasl.jaas.config=$inner$(user node "$(secret internal-password)");"
-    for listener in client external forwarded; do
-      if grep -q "^listener.name.$listener.sasl.enabled.mechanisms=PLAIN" $config; then echo "listener.name.$listener.plain.sasl.jaas.config=$outer"; fi
+    for listener in client external forwarded tls public; do
+      if grep -q "^listener.name.$listener.sasl.enabled.mechanisms=PLAIN" $config; then echo "listener.name.$listener.plain.sasl.jaas.config=$outer;"; fi
       echo "listener.name.$listener.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;"
     done
   } >>$config.more
@@ -45,8 +50,11 @@ if [ "$ROLE" != controller ]; then
       say "tls.key is not a PKCS#8 key (BEGIN PRIVATE KEY): convert it with openssl pkcs8 -topk8 -nocrypt, or ask cert-manager for encoding PKCS8"
       exit 1
     fi
-    { cat /etc/kafka/tls/tls.key; echo; cat /etc/kafka/tls/tls.crt; } >/tmp/run/keystore.pem
-    printf '%s\n' ssl.keystore.type=PEM ssl.keystore.location=/tmp/run/keystore.pem >>$config
+    certificate=(/etc/kafka/tls/tls.key /etc/kafka/tls/tls.crt)
+  fi
+  if [ ${#certificate[@]} != 0 ]; then
+    awk 1 "${certificate[@]}" >/tmp/run/keystore.pem
+    printf '%s\n' ssl.keystore.type=PEM ssl.keystore.location=/tmp/run/keystore.pem ssl.allow.dn.changes=true ssl.allow.san.changes=true >>$config
   fi
 fi
 # For the commands that run in this pod.
@@ -144,6 +152,7 @@ leave() {
   done
 }
 
+if [ ${#certificate[@]} != 0 ]; then bash /etc/kafka/settings/certificate-reload.sh "${certificate[@]}" & fi
 /opt/kafka/bin/kafka-server-start.sh "$config" &
 server=$! left=
 trap leave TERM

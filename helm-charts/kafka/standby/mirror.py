@@ -20,9 +20,10 @@ from typing import Any
 from urllib.request import Request, urlopen
 
 import records
-from records import SETTINGS, Brokers, results
+from records import AUTH, SETTINGS, Brokers, results
 
 STATE, ASKED, AUTHORITY = Path("/tmp/state"), Path("/tmp/asked"), Path("/etc/kafka/tls/ca.crt")
+MIRROR_USER, MIRROR_PASSWORD = "anywhere.mirror", AUTH / "mirror-password"
 IDENTITIES = "__mirror-topics"  # a group whose offsets have the ID of each of the source's topics as their metadata
 PAUSE_SECONDS, ANSWER_SECONDS, PATIENCE_SECONDS, TRANSLATION_SECONDS = 15, 13, 45, 4
 REQUEST_SECONDS = 15  # one that a restart of a broker has swallowed is repeated well within an operation's probe
@@ -76,8 +77,9 @@ def connectors(source: dict[str, Any], target: dict[str, Any]) -> dict[str, dict
             settings |= {"ssl.truststore.type": "PEM", "ssl.truststore.location": str(AUTHORITY)}
         return {f"{side}.cluster.{key}": value for key, value in settings.items()}
 
+    secret = MIRROR_PASSWORD.name if source["sasl.username"] == MIRROR_USER else "login-password"
     both = {
-        **client("source", source, "password"), **client("target", target, "internal-password"),
+        **client("source", source, secret), **client("target", target, "internal-password"),
         "source.cluster.alias": "anywhere", "target.cluster.alias": "standby", "offset-syncs.topic.location": "target",
         "replication.policy.class": "org.apache.kafka.connect.mirror.IdentityReplicationPolicy",
         "topics.exclude": (SETTINGS / "not-mirrored").read_text().strip(),
@@ -98,30 +100,47 @@ def connectors(source: dict[str, Any], target: dict[str, Any]) -> dict[str, dict
 
 
 class Mirror:
-    """The source as its application user, and the standby as the brokers' own user, whom no fence stops."""
+    """The source as the user for standbys, and the standby as the brokers' own user, whom no fence stops."""
 
     def __init__(self) -> None:
         self.state, self.source_id, self.refusal, self.is_configured = MirrorState.load(), "", "", False
         self.hidden = re.compile((SETTINGS / "not-mirrored").read_text().strip())
         self.identities, self.passed = dict[str, str](), dict[Partition, int]()
+        self.has_own_login, self.is_login_refused = MIRROR_PASSWORD.exists(), False
         self.reconnect()
         self.kafka, self.api = self.source.kafka, self.source.api
 
     def reconnect(self) -> None:
         """Make new clients, which remember no connection or address of a broker that has gone."""
         limits = dict.fromkeys(("socket.timeout.ms", "socket.connection.setup.timeout.ms"), REQUEST_SECONDS * 1000)
-        self.source = Brokers({
+        source = {
             **limits, "bootstrap.servers": os.environ["SOURCE"], "error_cb": self._note,
             "ssl.ca.location": str(AUTHORITY) if AUTHORITY.exists() else "probe",
             "ssl.endpoint.identification.algorithm": "https",
-        }, REQUEST_SECONDS)  # fmt: skip
+        }  # fmt: skip
+        if self.has_own_login:
+            source |= {"sasl.mechanism": "SCRAM-SHA-512", "sasl.username": MIRROR_USER}
+            source["sasl.password"] = MIRROR_PASSWORD.read_text()
+        self.source = Brokers(source, REQUEST_SECONDS)
         self.target = Brokers({
             **limits, "bootstrap.servers": os.environ["SERVERS"], "security.protocol": "SASL_PLAINTEXT",
             "sasl.mechanism": "PLAIN", "sasl.username": "node",
             "sasl.password": Path("/etc/kafka/auth/internal-password").read_text(),
         }, REQUEST_SECONDS)  # fmt: skip
 
+    def recover(self, error: Exception) -> None:
+        """Reconnect after a failure, with the other login if this one was refused.
+
+        A source with a chart before 1.12.0 or another auth.seed admits only the main user, until that is rotated.
+        """
+        if self.is_login_refused and MIRROR_PASSWORD.exists():
+            self.has_own_login, self.is_configured = not self.has_own_login, False
+        if self.is_login_refused or isinstance(error, self.kafka.KafkaException) or "Authentication" in str(error):
+            self.reconnect()
+        self.is_login_refused = False
+
     def _note(self, error: Any) -> None:
+        self.is_login_refused |= error.code() == self.kafka.KafkaError._AUTHENTICATION
         if error.code() != self.kafka.KafkaError._ALL_BROKERS_DOWN:
             self.refusal = error.str()
 
@@ -291,8 +310,7 @@ def follow() -> None:
             if problem != state.problem:
                 print(problem, flush=True)
             state.problem, state.failing_since = problem, state.failing_since or time.time()
-            if isinstance(error, mirror.kafka.KafkaException):
-                mirror.reconnect()
+            mirror.recover(error)
         mirror.state.save()
         end = time.time() + pause
         while time.time() < end and not (ASKED.exists() and ASKED.stat().st_mtime > began):

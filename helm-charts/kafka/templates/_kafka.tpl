@@ -4,10 +4,6 @@
 {{- define "kafka.internalPassword" -}}
 {{- include "common.secretValue" (dict "context" . "key" "internal-password" "given" .Values.auth.internalPassword "fixed" "auth.internalPassword") -}}
 {{- end }}
-{{/* The password of a declared user, generated once. Takes (dict "context" $ "name" "shop"). */}}
-{{- define "kafka.userPassword" -}}
-{{- include "common.secretValue" (dict "context" .context "key" (printf "user-%s" .name) "given" "") -}}
-{{- end }}
 
 {{/* 22 characters that encode 16 bytes. */}}
 {{- define "kafka.clusterId" -}}
@@ -29,9 +25,47 @@
 {{- end -}}
 {{- end }}
 
-{{/* The security protocol of clients. */}}
+{{/* "true" when the brokers sign their own certificates. */}}
+{{- define "kafka.signs" -}}
+{{- if and (include "common.hasTls" .) (not .Values.tls.secret) }}true{{ end -}}
+{{- end }}
+
+{{/* The security protocol at the port 9092, and that at the node ports. */}}
 {{- define "kafka.protocol" -}}
-{{- ternary "SASL_SSL" "SASL_PLAINTEXT" .Values.tls.enabled -}}
+{{- if and .Values.tls.enabled (or .Values.tls.secret .Values.tls.requiredInside) }}SASL_SSL{{ else }}SASL_PLAINTEXT{{ end -}}
+{{- end }}
+{{- define "kafka.externalProtocol" -}}
+{{- ternary "SASL_SSL" (include "kafka.protocol" .) .Values.tls.required -}}
+{{- end }}
+
+{{/* The volume for /etc/kafka/tls. A script that finds a certificate there connects with TLS. */}}
+{{- define "kafka.trustedVolume" -}}
+{{- if .Values.tls.secret -}}
+{name: trusted, secret: {secretName: {{ quote .Values.tls.secret }}, defaultMode: 0440}}
+{{- else -}}
+{name: trusted, secret: {secretName: {{ include "common.keptName" . }}, defaultMode: 0440, items: [{key: ca.crt, path: ca.crt}]}}
+{{- end -}}
+{{- end }}
+
+{{/* A JSON list with the public address of each broker, as far as they are known. Those of the service that this is a copy of do not count. */}}
+{{- define "kafka.publicHosts" -}}
+{{- $hosts := list -}}
+{{- range $ordinal := until (eq .Values.service.type "LoadBalancer" | ternary (len .Values.service.addresses) 0) -}}
+{{- $service := printf "%s/%s-public-%d" $.Release.Namespace (include "common.fullname" $) $ordinal -}}
+{{- range $.Values.service.addresses -}}
+{{- if and (eq .service $service) (eq (len $hosts) $ordinal) }}{{ $hosts = append $hosts (contains ":" .host | ternary (printf "[%s]" .host) .host) }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- toJson $hosts -}}
+{{- end }}
+
+{{/* A JSON list of the listeners for clients. */}}
+{{- define "kafka.clientListeners" -}}
+{{- $all := list (dict "name" "CLIENT" "address" ":9092" "protocol" (include "kafka.protocol" .)) (dict "name" "FORWARDED" "address" "127.0.0.1:19092" "protocol" "SASL_PLAINTEXT") -}}
+{{- if .Values.external.enabled }}{{ $all = append $all (dict "name" "EXTERNAL" "address" ":9095" "protocol" (include "kafka.externalProtocol" .)) }}{{ end -}}
+{{- if include "kafka.signs" . }}{{ $all = append $all (dict "name" "TLS" "address" ":9097" "protocol" "SASL_SSL") }}{{ end -}}
+{{- if include "kafka.publicHosts" . | fromJsonArray }}{{ $all = append $all (dict "name" "PUBLIC" "address" ":9098" "protocol" "SASL_SSL") }}{{ end -}}
+{{- toJson $all -}}
 {{- end }}
 
 {{/* Takes (dict "context" $ "resources" …). */}}
@@ -62,22 +96,27 @@
 {{- $root := .context -}}
 {{- $values := $root.Values -}}
 {{- $three := ge (int $values.replicas) 3 -}}
-{{- $clients := list "CLIENT://:9092" "INTERNAL://:9094" "FORWARDED://127.0.0.1:19092" -}}
-{{- if $values.external.enabled }}{{ $clients = append $clients "EXTERNAL://:9095" }}{{ end -}}
+{{- $mechanism := ternary "PLAIN,SCRAM-SHA-512" "SCRAM-SHA-512" (eq $values.auth.mechanism "PLAIN") -}}
+{{- $clients := list "INTERNAL://:9094" -}}
+{{- $protocols := list "INTERNAL:SASL_PLAINTEXT" "CONTROLLER:SASL_PLAINTEXT" -}}
+{{- $ofListeners := dict -}}
+{{- range eq .role "controller" | ternary list (include "kafka.clientListeners" $root | fromJsonArray) -}}
+{{- $clients = append $clients (printf "%s://%s" .name .address) -}}
+{{- $protocols = append $protocols (printf "%s:%s" .name .protocol) -}}
+{{- $_ := set $ofListeners (printf "listener.name.%s.sasl.enabled.mechanisms" (lower .name)) $mechanism -}}
+{{- end -}}
 {{- $listeners := get (dict "node" (append $clients "CONTROLLER://:9093") "broker" $clients "controller" (list "CONTROLLER://:9093")) .role -}}
 {{- $memory := include "common.mebibytes" (ternary $values.controller.resources.memory $values.resources.memory (eq .role "controller")) | int64 -}}
-{{- $protocol := include "kafka.protocol" $root -}}
-{{- $mechanism := ternary "PLAIN,SCRAM-SHA-512" "SCRAM-SHA-512" (eq $values.auth.mechanism "PLAIN") -}}
 {{- $own := dict
   "process.roles" (get (dict "node" "broker,controller" "broker" "broker" "controller" "controller") .role)
   "controller.quorum.bootstrap.servers" (include "kafka.controllers" $root)
   "controller.listener.names" "CONTROLLER"
   "listeners" (join "," $listeners)
-  "listener.security.protocol.map" (printf "CLIENT:%s,INTERNAL:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT,FORWARDED:SASL_PLAINTEXT,EXTERNAL:%s" $protocol $protocol)
+  "listener.security.protocol.map" (join "," $protocols)
   "sasl.enabled.mechanisms" "PLAIN"
   "sasl.mechanism.controller.protocol" "PLAIN"
   "authorizer.class.name" "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
-  "super.users" (ternary "User:node" (printf "User:node;User:%s" $values.auth.username) $values.standby.allowed)
+  "super.users" (ternary "User:node" (printf "User:node;User:%[1]s;User:%[1]s.b" $values.auth.username) $values.standby.allowed)
   "log.dirs" "/var/lib/kafka/data/log"
   "socket.connection.setup.timeout.ms" 500
   "socket.connection.setup.timeout.max.ms" 500
@@ -89,12 +128,9 @@ connection setup timeout.
 */ -}}
 {{- if ne .role "broker" }}{{ $own = merge $own (dict "controller.quorum.auto.join.enable" true "broker.session.timeout.ms" 4500) }}{{ end -}}
 {{- if ne .role "controller" -}}
-{{- $own = merge $own (dict
+{{- $own = merge $own $ofListeners (dict
   "inter.broker.listener.name" "INTERNAL"
   "sasl.mechanism.inter.broker.protocol" "PLAIN"
-  "listener.name.client.sasl.enabled.mechanisms" $mechanism
-  "listener.name.external.sasl.enabled.mechanisms" $mechanism
-  "listener.name.forwarded.sasl.enabled.mechanisms" $mechanism
   "broker.heartbeat.interval.ms" 1000
   "auto.create.topics.enable" $values.topics.autoCreate
   "initial.broker.registration.timeout.ms" 600000

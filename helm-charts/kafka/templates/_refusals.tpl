@@ -26,9 +26,10 @@
 {{- end -}}
 {{- end -}}
 {{- $seen := dict .Values.auth.username true "node" true -}}
-{{- range .Values.users -}}
-{{- if hasKey $seen .name }}{{ fail (printf "\n\nusers names %s, which already exists. User names must be unique, and %s and node are taken.\n" .name $.Values.auth.username) }}{{ end -}}
-{{- $_ := set $seen .name true -}}
+{{- range include "kafka.users" . | fromJsonArray | rest -}}
+{{- if or (hasKey $seen .name) (hasKey $seen .suffix) }}{{ fail (printf "\n\nusers names %s, which already exists. User names must be unique, and %s and node are taken.\n" .name $.Values.auth.username) }}{{ end -}}
+{{- if and .may (or .access (not .topics)) }}{{ fail (printf "\n\nThe user %s has may, which needs topics and replaces access.\n" .name) }}{{ end -}}
+{{- $_ := set $seen .suffix true -}}
 {{- end -}}
 {{- $seen = dict -}}
 {{- range .Values.topics.declared -}}
@@ -36,9 +37,13 @@
 {{- if gt (int (default 1 .replicas)) $wanted }}{{ fail (printf "\n\nThe topic %s asks for %d replicas, but there are %d brokers. Use fewer replicas or more brokers.\n" .name (int .replicas) $wanted) }}{{ end -}}
 {{- $_ := set $seen .name true -}}
 {{- end -}}
-{{- if and .Values.tls.enabled (not .Values.tls.secret) -}}
-{{- fail "\n\ntls.enabled needs tls.secret: the name of a Secret with tls.crt and tls.key (PKCS#8), such as cert-manager creates with privateKey.encoding PKCS8.\n" -}}
+{{- if not .Values.tls.required -}}
+{{- if .Values.tls.requiredInside }}{{ fail "\n\ntls.requiredInside needs tls.required.\n" }}{{ end -}}
+{{- if eq .Values.service.type "LoadBalancer" }}{{ fail "\n\nLoad balancers need tls.required.\n" }}{{ end -}}
 {{- end -}}
+{{- with include "kafka.publicHosts" . | fromJsonArray }}{{ if lt (len .) $wanted -}}
+{{- fail (printf "\n\nOnly %d of %d brokers would have a public address. First set service.loadBalancers to %d, and make the service public again.\n" (len .) $wanted $wanted) -}}
+{{- end }}{{ end -}}
 {{- if .Values.tls.enabled }}{{ include "common.refuseMissing" (dict "context" . "value" "tls.secret" "secret" .Values.tls.secret "keys" (list "tls.crt" "tls.key")) }}{{ end -}}
 {{- if and .Values.external.enabled (gt (add (int .Values.external.firstNodePort) $wanted -1) 65535) -}}
 {{- fail (printf "\n\nexternal.firstNodePort is %d: with %d brokers the last port would be above 65535.\n" (int .Values.external.firstNodePort) $wanted) -}}

@@ -3,21 +3,21 @@ cluster-wide min.insync.replicas {{ ternary 2 1 (ge (int .Values.replicas) 3) }}
 {{- if .Values.standby.allowed }}
 owner {{ .Values.auth.username }}
 {{- end }}
-{{- if eq .Values.auth.mechanism "SCRAM-SHA-512" }}
-user {{ .Values.auth.username }} password
+{{- if include "kafka.mirrorPassword" . }}
+user anywhere.mirror
+allow anywhere.mirror topic * read,describe_configs
+allow anywhere.mirror group * describe
+allow anywhere.mirror cluster kafka-cluster describe,describe_configs
 {{- end }}
-{{- range .Values.users }}
-user {{ .name }} user-{{ .name }}
-{{- $user := .name }}
-{{- $may := .may }}
-{{- range .topics }}
-allow {{ $user }} topic {{ . }} {{ join "," $may }}
+{{- range $number, $user := include "kafka.users" . | fromJsonArray }}
+{{- range $login, $_ := .logins }}
+{{- if or $number (ne $.Values.auth.mechanism "PLAIN") }}
+user {{ $login }}
 {{- end }}
-{{- range .groups }}
-allow {{ $user }} group {{ . }} read
+{{- if $number }}{{ include "kafka.grants" (dict "login" $login "user" $user) }}{{ end }}
 {{- end }}
-{{- range .transactions }}
-allow {{ $user }} transactional-id {{ . }} write
+{{- with .opening }}
+copy {{ $user.login }} {{ . }}
 {{- end }}
 {{- end }}
 {{- range .Values.topics.declared }}
@@ -27,10 +27,8 @@ topic {{ .name }} {{ default $.Values.topics.partitions .partitions | int }} {{ 
 {{- end }}
 {{- end }}
 {{- define "kafka.declareEnv" -}}
-{{- $users := list -}}
-{{- range .Values.users }}{{ $users = append $users (include "kafka.userPassword" (dict "context" $ "name" .name)) }}{{ end -}}
 - {name: SERVERS, value: "{{ include "kafka.nodes" (dict "context" . "port" 9094) }}"}
-- {name: PASSWORDS, value: {{ include "common.checksum" (cat (include "kafka.password" .) (include "kafka.internalPassword" .) (join " " $users)) }}}
+- {name: PASSWORDS, value: {{ include "common.checksum" (cat (include "kafka.logins" .) (include "kafka.internalPassword" .)) }}}
 - {name: SCRIPT_CHECKSUM, value: {{ include "common.checksum" (.Files.Get "files/declare.sh") }}}
 - name: DECLARATIONS
   value: |

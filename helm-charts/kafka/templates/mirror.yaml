@@ -2,8 +2,8 @@
 - {name: mirror, mountPath: /mirror, readOnly: true}
 - {name: settings, mountPath: /etc/kafka/settings, readOnly: true}
 - {name: auth, mountPath: /etc/kafka/auth, readOnly: true}
-{{- if .Values.tls.enabled }}
-- {name: tls, mountPath: /etc/kafka/tls, readOnly: true}
+{{- if eq (include "kafka.externalProtocol" .) "SASL_SSL" }}
+- {name: trusted, mountPath: /etc/kafka/tls, readOnly: true}
 {{- end }}
 - {name: tmp, mountPath: /tmp}
 {{- end }}
@@ -64,7 +64,7 @@ spec:
         {{- include "common.selector" $mirror | nindent 8 }}
       annotations:
         checksum/configuration: {{ include "common.checksum" (cat .Chart.Version .Values.auth.mechanism .Values.backup.index) }}
-        checksum/passwords: {{ include "common.checksum" (include "kafka.password" .) }}
+        checksum/passwords: {{ include "common.checksum" (include "kafka.logins" .) }}
     spec:
       {{- include "common.pod" (dict "context" . "uid" 1000) | nindent 6 }}
       {{- include "common.spread" $mirror | nindent 6 }}
@@ -91,7 +91,6 @@ spec:
           env:
             - {name: SOURCE, value: {{ join "," $source | quote }}}
             - {name: SERVERS, value: {{ $servers | quote }}}
-            - {name: APP_USER, value: {{ .Values.auth.username | quote }}}
           {{- include "common.resources" (dict "context" . "values" .Values.standby.compare) | nindent 10 }}
           volumeMounts:
             {{- include "kafka.mirrorMounts" . | nindent 12 }}
@@ -100,11 +99,8 @@ spec:
           configMap:
             name: {{ include "common.componentName" $mirror }}
         {{- include "kit.volumes" . | nindent 8 }}
-        {{- if .Values.tls.enabled }}
-        - name: tls
-          secret:
-            secretName: {{ .Values.tls.secret }}
-            defaultMode: 0440
+        {{- if eq (include "kafka.externalProtocol" .) "SASL_SSL" }}
+        - {{ include "kafka.trustedVolume" . }}
         {{- end }}
         - name: tmp
           emptyDir: {sizeLimit: 256Mi}

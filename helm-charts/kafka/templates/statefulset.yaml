@@ -3,6 +3,9 @@
 {{- $root := .context -}}
 {{- $values := $root.Values -}}
 {{- $isController := eq .role "controller" -}}
+{{- $signs := and (not $isController) (include "kafka.signs" $root) -}}
+{{- $trusts := and (not $isController) (eq (include "kafka.protocol" $root) "SASL_SSL") -}}
+{{- $externalHost := empty $values.external.host | ternary (dict "valueFrom" (dict "fieldRef" (dict "fieldPath" "status.hostIP"))) (dict "value" $values.external.host) -}}
 uid: 1000
 data: /var/lib/kafka/data
 folder: /etc/kafka
@@ -13,11 +16,27 @@ replicas: {{ $values.controllers }}
 # All nodes start together: a controller waits for the others. Updates still go one by one.
 set: {minReadySeconds: {{ ternary 10 0 (gt (int $values.replicas) 1) }}}
 restartsOn:
-  configuration: {{ cat (include "kafka.configuration" .) ($root.Files.Get "files/log4j2.yaml") ($root.Files.Get "files/java.security") ($root.Files.Get "files/start.sh") ($root.Files.Get "files/before-stop.sh") | toJson }}
-  passwords: {{ cat (ternary "" (include "kafka.password" $root) $isController) (include "kafka.internalPassword" $root) | trim | toJson }}
-{{- if and $values.tls.enabled (not $isController) }}
-mounts: [{name: tls, mountPath: /etc/kafka/tls, readOnly: true}]
-volumes: [{name: tls, secret: {secretName: {{ $values.tls.secret | quote }}, defaultMode: 0440}}]
+  configuration: {{ cat (include "kafka.configuration" .) ($root.Files.Get "files/log4j2.yaml") ($root.Files.Get "files/java.security") ($root.Files.Get "files/start.sh") ($root.Files.Get "files/before-stop.sh") ($root.Files.Get "files/certificate-reload.sh") | toJson }}
+  {{- /* Kafka reads PLAIN passwords only when it starts. */}}
+  {{- $plain := and (not $isController) (eq $values.auth.mechanism "PLAIN") (include "kafka.users" $root | fromJsonArray | first).logins }}
+  passwords: {{ cat (toJson $plain) (include "kafka.internalPassword" $root) | toJson }}
+mounts:
+  {{- if $trusts }}
+  - {name: trusted, mountPath: /etc/kafka/tls, readOnly: true}
+  {{- end }}
+  {{- if $signs }}
+  - {name: tls, mountPath: /tls, readOnly: true}
+  {{- end }}
+volumes:
+  {{- if $trusts }}
+  - {{ include "kafka.trustedVolume" $root }}
+  {{- end }}
+{{- if $signs }}
+  {{- include "common.certificateVolumes" $root | nindent 2 }}
+{{- $sidecar := merge (omit (include "common.certificateSidecar" $root | fromYamlArray | first) "image" "resources") (pick $values.tls "image" "resources") }}
+{{- /* The sidecar adds this variable to the certificate's names. */}}
+{{- if $values.external.enabled }}{{ $_ := set $sidecar "env" (list (merge (dict "name" "POD_IP") $externalHost)) }}{{ end }}
+initContainers: [{{ toJson $sidecar }}]
 {{- end }}
 alivePort: {{ eq .role "broker" | ternary "internal" "controller" }}
 container:
@@ -40,7 +59,15 @@ container:
     - {name: ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
     {{- if $values.external.enabled }}
     - {name: EXTERNAL_PORT, value: {{ $values.external.firstNodePort | int64 | quote }}}
-    - {name: EXTERNAL_HOST, {{ with $values.external.host }}value: {{ quote . }}{{ else }}valueFrom: {fieldRef: {fieldPath: status.hostIP}}{{ end }}}
+    - {{ merge (dict "name" "EXTERNAL_HOST") $externalHost | toJson }}
+    {{- end }}
+    {{- with include "kafka.publicHosts" $root | fromJsonArray }}
+    - {name: PUBLIC_HOSTS, value: {{ join " " . | quote }}}
+    {{- end }}
+    {{- $encrypted := list }}
+    {{- range include "kafka.clientListeners" $root | fromJsonArray }}{{ if eq .protocol "SASL_SSL" }}{{ $encrypted = append $encrypted .name }}{{ end }}{{ end }}
+    {{- with $encrypted }}
+    - {name: TLS_LISTENERS, value: {{ join " " . }}}
     {{- end }}
     {{- include "kafka.javaEnv" (dict "context" $root "resources" $values.resources "heap" $values.settings.heap) | nindent 4 }}
   ports:
@@ -52,6 +79,9 @@ container:
     - {name: internal, containerPort: 9094}
     {{- if $values.external.enabled }}
     - {name: external, containerPort: 9095}
+    {{- end }}
+    {{- if $signs }}
+    - {name: tls, containerPort: 9097}
     {{- end }}
   {{- if gt (int $values.replicas) 1 }}
   lifecycle: {preStop: {exec: {command: [bash, /etc/kafka/settings/before-stop.sh]}}}
@@ -67,4 +97,4 @@ container:
 {{ include "kit.statefulSet" (merge (dict "server" (include "kafka.server" .)) .) }}
 ---
 {{- end }}
-{{ include "kit.configMap" (dict "context" . "texts" $texts) }}
+{{ include "kit.configMap" (dict "context" . "texts" $texts "tls" (include "kafka.signs" .)) }}

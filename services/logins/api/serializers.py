@@ -20,6 +20,11 @@ class CreateUserIn(NamedIn):
 
     access = serializers.ChoiceField(LEVELS, default="write", help_text="An owner also creates and drops tables.")
     database = serializers.CharField(max_length=63, default="", allow_blank=True, help_text="By default the main one.")
+    options = serializers.DictField(
+        child=serializers.CharField(max_length=4000, allow_blank=True),
+        required=False,
+        help_text="By name, among those that the list of users offers. Commas separate the items of a list.",
+    )
 
 
 class CreateDatabaseIn(NamedIn):
@@ -63,10 +68,19 @@ class ServiceUserOut(Out):
     name = serializers.CharField()
     access = serializers.CharField(help_text="read, write, owner, or custom for other rights in the values.")
     database = serializers.CharField(allow_blank=True)
+    options = serializers.DictField(child=serializers.CharField(allow_blank=True))
     origin = serializers.CharField(help_text="main, listed for one in the values, or binding for an app's own.")
     used_by = BoundAppOut(many=True)
     rotated_at = serializers.CharField(allow_null=True)
     is_rotating = serializers.BooleanField(help_text="Two passwords work, until a rotation has finished.")
+
+
+class UserOptionOut(Out):
+    """A further permission or limit that a new user can have."""
+
+    name = serializers.CharField()
+    title = serializers.CharField()
+    description = serializers.CharField(allow_blank=True)
 
 
 class ServiceUsersOut(Out):
@@ -75,5 +89,6 @@ class ServiceUsersOut(Out):
     refusal = serializers.CharField(allow_blank=True, help_text="Why they cannot be changed now; empty when they can.")
     results = ServiceUserOut(many=True)
     levels = serializers.ListField(child=serializers.CharField(), help_text="The access that a new one can have.")
+    options = UserOptionOut(many=True)
     databases = serializers.ListField(child=serializers.CharField(), help_text="Those in the values, main one first.")
     after_leak = serializers.CharField(allow_blank=True, help_text="What to know when everything is rotated.")

@@ -9,6 +9,7 @@ restarts:
   - {settings: {extra: {queued.max.requests: 500}}}
   - {auth: {password: Another-password}}
 quiet:
+  - {users: [{name: shop, access: read}], logins: {shop: {other: opening}, app-web: {app: web/web}}}
   - {networkPolicy: {clients: anywhere}}
 refused:
   - {case: a standby without a source, values: {standby: {follow: true, allowed: true}}, words: standby.follow needs}
@@ -34,4 +35,8 @@ refused:
   - {case: a user declared twice, values: {users: [{name: shop, topics: [a], may: [read]}, {name: shop, topics: [b], may: [read]}]}, words: "users names shop, which already exists"}
   - {case: a user with the name of the first one, values: {users: [{name: app, topics: [a], may: [read]}]}, words: "users names app, which already exists"}
   - {case: a user who may do something unknown, values: {users: [{name: shop, topics: [a], may: [own]}]}, words: /users/0/may/0}
-  - {case: encryption without a certificate, values: {tls: {enabled: true}}, words: tls.enabled needs tls.secret}
+  - {case: two users with one Secret, values: {users: [{name: a-b}, {name: a_b}]}, words: "users names a_b, which already exists"}
+  - {case: permissions without topics, values: {users: [{name: shop, may: [read]}]}, words: which needs topics}
+  - {case: permissions and a level, values: {users: [{name: shop, topics: [a], may: [write], access: read}]}, words: replaces access}
+  - {case: load balancers in clear text, values: {service: {type: LoadBalancer}}, words: Load balancers need tls.required}
+  - {case: TLS only inside, values: {tls: {enabled: true, requiredInside: true}}, words: tls.requiredInside needs tls.required}

@@ -52,6 +52,6 @@ def _sentences(name: str, found: dict[str, Any]) -> str:
         lines += [found["uri"], f"Its authority: anywhere connect {name}{output.here()} --authority >ca.crt"]
     if found["is_clear_text"]:
         lines.append(clear_text_warning(name, found))
-    elif found["is_offered"] and not found["uri"]:
+    elif found["allowed"] and not found["uri"]:
         lines.append("Its certificate lacks the public address. Run this command again with --allow.")
     return "\n".join(lines)

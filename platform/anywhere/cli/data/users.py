@@ -30,7 +30,8 @@ class AccessLevel(StrEnum):
 
 def _row(user: dict[str, Any]) -> tuple[str, ...]:
     rotated = "not finished" if user["is_rotating"] else output.age(user["rotated_at"]) if user["rotated_at"] else ""
-    return user["name"], user["access"], user["database"], ", ".join(one["name"] for one in user["used_by"]), rotated
+    access = "; ".join([user["access"], *(f"{key}={text}" for key, text in user.get("options", {}).items())])
+    return user["name"], access, user["database"], ", ".join(one["name"] for one in user["used_by"]), rotated
 
 
 @app.command("list")
@@ -47,13 +48,21 @@ def create_user(
     user: UserName,
     access: Annotated[AccessLevel, typer.Option(help="An owner also creates and drops tables.")] = AccessLevel.WRITE,
     database: Annotated[str, typer.Option(help="Its database; by default the main one.")] = "",
+    option: Annotated[
+        list[str] | None,
+        typer.Option(metavar="NAME=VALUE", help="A further permission or limit, such as Kafka's topics=orders,clicks."),
+    ] = None,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
     wait: WaitForEnd = True,
     timeout: Timeout = 900,
 ) -> int:
     """Create a user with a password of its own."""
-    client, body = connected(), {"name": user, "access": access.value, "database": database}
+    options = dict(text.split("=", 1) for text in option or () if "=" in text)
+    if len(options) < len(option or ()):
+        raise typer.BadParameter("Write NAME=VALUE, once for each name.", param_hint="--option")
+    client = connected()
+    body = {"name": user, "access": access.value, "database": database, **({"options": options} if options else {})}
     operation = client.post(f"services/{client.service(name, cluster, namespace)['id']}/users/", body)
     return output.follow(
         client, operation, wait, timeout, f"Its password: anywhere connect {name}{output.here()} --user {user} --show"

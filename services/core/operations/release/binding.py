@@ -121,6 +121,7 @@ PUBLIC_KEYS = (
     "type", "provider", "host", "port", "database", "username", "bootstrap-servers", "security-protocol",
     "sasl-mechanism", "read-host", "contact-points", "local-datacenter", "keyspace-name", "bucket", "region",
     "path-style", "model-name", "protocol", "version", "sentinel.master", "sentinel.nodes", "ca.crt",
+    "tls-bootstrap-servers",
 )  # fmt: skip
 
 

@@ -28,6 +28,8 @@ export function CreateUserDialog({ users, onClose }: Closing & { users: ServiceU
   const [name, setName] = useState('')
   const [access, setAccess] = useState<Level>('write')
   const [database, setDatabase] = useState('')
+  const [texts, setTexts] = useState<Record<string, string>>({})
+  const options = Object.fromEntries(Object.entries(texts).filter(([, text]) => text.trim()))
   const create = useCreateUser(service.id)
   const follow = useFollow(org)
   return (
@@ -38,7 +40,7 @@ export function CreateUserDialog({ users, onClose }: Closing & { users: ServiceU
       disabled={!name}
       busy={create.isPending}
       onClose={onClose}
-      onConfirm={() => follow(create.mutateAsync({ name, access, database }))}
+      onConfirm={() => follow(create.mutateAsync({ name, access, database, options }))}
     >
       <div className="stack">
         <Field
@@ -74,7 +76,18 @@ export function CreateUserDialog({ users, onClose }: Closing & { users: ServiceU
             </select>
           </div>
         )}
-        <FormProblem error={create.error} fields={['name']} />
+        {users.options.map((option) => (
+          <Field
+            key={option.name}
+            label={option.title}
+            autoComplete="off"
+            help={option.description}
+            errors={fieldErrors(create.error)[`options.${option.name}`]}
+            value={texts[option.name] ?? ''}
+            onChange={({ target }) => setTexts({ ...texts, [option.name]: target.value })}
+          />
+        ))}
+        <FormProblem error={create.error} fields={['name', ...users.options.map(({ name }) => `options.${name}`)]} />
       </div>
     </ConfirmDialog>
   )
@@ -86,7 +99,7 @@ export function UserCredentialsDialog({ user, onClose }: Closing & { user: Servi
   return (
     <Dialog title={`Connect as ${user.name}`} opened onClose={onClose}>
       <QueryView query={query} what="how to connect">
-        {({ credential_keys, public: { username: _, ...shared } }) => (
+        {({ credential_keys, public: { username: _, 'sasl-mechanism': _mechanism, ...shared } }) => (
           <Credentials
             service={service.id}
             user={user.name}

@@ -31,8 +31,17 @@ function Row({ user, users }: { user: ServiceUser; users: ServiceUsers }): React
         </div>
       </td>
       <td data-l="Access">
-        {accessTexts[user.access]}
-        {user.database && ` in ${user.database}`}
+        <div className="break">
+          {accessTexts[user.access]}
+          {user.database && ` in ${user.database}`}
+          {users.options
+            .filter(({ name }) => name in user.options)
+            .map(({ name, title }) => (
+              <small key={name} className="block-line dim">
+                {title}: {user.options[name] || 'none'}
+              </small>
+            ))}
+        </div>
       </td>
       <td data-l="Used by">
         <div className="row">

@@ -12,7 +12,7 @@ export const usersQuery = (id: string) =>
   })
 
 export const useCreateUser = (id: string) =>
-  useRequest((body: { name: string; access: Level; database: string }) =>
+  useRequest((body: { name: string; access: Level; database: string; options: Record<string, string> }) =>
     api.post('/services/{id}/users/', { path: { id }, body }),
   )
 

@@ -82,7 +82,7 @@ export function PublicCard({ access }: Props): ReactElement {
             <p className="dim">The Connect tab has the password and the certificate authority, ca.crt.</p>
           </>
         )}
-        {access.is_public && !access.is_clear_text && !access.uri && (
+        {access.allowed.length > 0 && !access.is_clear_text && !access.uri && (
           <p className="dim">Its certificate lacks the public address. Apply the addresses again to add it.</p>
         )}
         {mayChange && (
