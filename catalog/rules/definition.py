@@ -232,7 +232,10 @@ def backup_paths(backups: Mapping[str, Any]) -> list[str]:
 
 def _named_paths(definition: Mapping[str, Any]) -> Iterator[tuple[str, list[str]]]:
     """Yield (section, candidate paths) for each referenced value; with `per`, it may also be in that list's items."""
-    yield from (("outside", [path]) for path in definition.get("outside", {}).values())
+    for named in definition.get("outside", {}).values():
+        yield from (("outside", [path]) for path in ([named] if isinstance(named, str) else named))
+    if "addresses" in definition.get("public", {}):
+        yield "public", [definition["public"]["addresses"]]
     for part in NAMING_VALUES:
         for entry in definition.get(part) or []:
             items = [f"{entry['per']}.*."] if "per" in entry else []

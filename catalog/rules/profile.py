@@ -166,7 +166,10 @@ class _Server:
 
     def costs(self) -> Iterator[dict[str, Any]]:
         for part in ("", "tools.", "metrics.", "tls."):
-            when = {"when": {"path": f"{part}enabled", "equals": True}} if part and self.has(f"{part}enabled") else {}
+            enabled = {"path": f"{part}enabled", "equals": True}
+            when: dict[str, Any] = {"when": enabled} if part and self.has(f"{part}enabled") else {}
+            if part == "tls." and self.has("tls.secret"):  # a certificate of the user's needs no sidecar
+                when = {"when": [enabled, {"path": "tls.secret", "equals": ""}]}
             for unit, path in (("cpu", "resources.cpu"), ("memory", "resources.memory"), ("disk", "persistence.size")):
                 if self.has(part + path):
                     yield {"unit": unit, "path": part + path, "times": "replicas", **when}

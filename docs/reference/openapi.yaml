@@ -20469,6 +20469,13 @@ components:
           default: ''
           description: By default the main one.
           maxLength: 63
+        options:
+          type: object
+          additionalProperties:
+            type: string
+            maxLength: 4000
+          description: By name, among those that the list of users offers. Commas
+            separate the items of a list.
       required:
       - name
       additionalProperties: false
@@ -30738,6 +30745,10 @@ components:
           description: read, write, owner, or custom for other rights in the values.
         database:
           type: string
+        options:
+          type: object
+          additionalProperties:
+            type: string
         origin:
           type: string
           description: main, listed for one in the values, or binding for an app's
@@ -30757,6 +30768,7 @@ components:
       - database
       - is_rotating
       - name
+      - options
       - origin
       - rotated_at
       - used_by
@@ -30776,6 +30788,10 @@ components:
           items:
             type: string
           description: The access that a new one can have.
+        options:
+          type: array
+          items:
+            $ref: '#/components/schemas/UserOption'
         databases:
           type: array
           items:
@@ -30788,6 +30804,7 @@ components:
       - after_leak
       - databases
       - levels
+      - options
       - refusal
       - results
     Session:
@@ -32915,6 +32932,20 @@ components:
       - hours
       - memory_gib_hours
       - storage_gib_hours
+    UserOption:
+      type: object
+      description: A further permission or limit that a new user can have.
+      properties:
+        name:
+          type: string
+        title:
+          type: string
+        description:
+          type: string
+      required:
+      - description
+      - name
+      - title
     Values:
       type: object
       description: The values of a service; secrets are masked.

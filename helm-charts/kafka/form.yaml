@@ -1,4 +1,5 @@
 title: Apache Kafka
+optional: [logins, service]
 properties:
   serverVersion:
     use: version
@@ -81,6 +82,7 @@ properties:
     form: {group: Security, widget: code, level: advanced}
   tls:
     use: tlsWithSidecar
+    optional: [required, requiredInside, hosts, resources, image]
     properties:
       enabled: {description: "Clients can use TLS at the port 9097. Those without TLS keep working, unless you name your own certificate."}
       required:

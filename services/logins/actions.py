@@ -65,7 +65,15 @@ def _parse_options(service: Service, texts: Mapping[str, str]) -> dict[str, Any]
 
 
 @transaction.atomic
-def request_user(service: Service, user: User, *, name: str, access: str, database: str = "", options: Mapping[str, str] | None = None) -> Operation:
+def request_user(
+    service: Service,
+    user: User,
+    *,
+    name: str,
+    access: str,
+    database: str = "",
+    options: Mapping[str, str] | None = None,
+) -> Operation:
     """Return the change that creates a user."""
     row = _checked(service)
     levels, known = selectors.declared(row)["access"], selectors.databases(row)
@@ -77,7 +85,12 @@ def request_user(service: Service, user: User, *, name: str, access: str, databa
     if database and database not in known:
         way = f"Choose one of {', '.join(known)}, or create it first." if known else "Leave it out."
         raise errors.NameRefused.of_field("database", f"{row.name} has no database {database}. {way}")
-    entry = {"name": name, **levels[access], **_parse_options(row, options or {}), **({"database": database} if database else {})}
+    entry = {
+        "name": name,
+        **levels[access],
+        **_parse_options(row, options or {}),
+        **({"database": database} if database else {}),
+    }
     patch = rules.created(passwords(row), name, new_password()) | {"users": [*merged_values(row)["users"], entry]}
     return _request_entry(row, user, f"Create the user {name}", patch)
 

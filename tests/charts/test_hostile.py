@@ -137,8 +137,11 @@ def test_a_value_removed_by_null_fails_the_schema(chart: Chart) -> None:
     check = jsonschema.Draft7Validator(chart.schema)
     assert not list(check.iter_errors(chart.values))
     secrets = {path for path, node in chart.leaves() if node.get("writeOnly")}
+    optional = chart.cases().get("optional", ())
+    if optional:
+        assert chart.run("template", "shop", chart.path, *(f"--set={path}=null" for path in optional)).returncode == 0
     for path in paths(chart.values):
-        if ".".join(path) in secrets:
+        if ".".join(path) in {*secrets, *optional}:
             continue
         values = json.loads(json.dumps(chart.values))
         here = values

@@ -6694,6 +6694,10 @@ export interface components {
              * @default
              */
             database?: string;
+            /** @description By name, among those that the list of users offers. Commas separate the items of a list. */
+            options?: {
+                [key: string]: string;
+            };
         };
         /** @description The kind, expiry and last renewal of the portal's credential; never the secret itself. */
         Credential: {
@@ -10826,6 +10830,9 @@ export interface components {
             /** @description read, write, owner, or custom for other rights in the values. */
             access: string;
             database: string;
+            options: {
+                [key: string]: string;
+            };
             /** @description main, listed for one in the values, or binding for an app's own. */
             origin: string;
             used_by: components["schemas"]["BoundApp"][];
@@ -10840,6 +10847,7 @@ export interface components {
             results: components["schemas"]["ServiceUser"][];
             /** @description The access that a new one can have. */
             levels: string[];
+            options: components["schemas"]["UserOption"][];
             /** @description Those in the values, main one first. */
             databases: string[];
             /** @description What to know when everything is rotated. */
@@ -11699,6 +11707,12 @@ export interface components {
             /** Format: double */
             storage_gib_hours: number;
             costs: components["schemas"]["Money"][];
+        };
+        /** @description A further permission or limit that a new user can have. */
+        UserOption: {
+            name: string;
+            title: string;
+            description: string;
         };
         /** @description The values of a service; secrets are masked. */
         Values: {

@@ -1,3 +1,12 @@
+{{/* Adds the values that --reuse-values lacks after a chart before 1.12.0. Each file that needs them begins with it. */}}
+{{- define "kafka.defaults" -}}
+{{- $_ := set .Values "logins" (default dict .Values.logins) -}}
+{{- $_ := set .Values "service" (default (dict "type" "ClusterIP" "addresses" list) .Values.service) -}}
+{{- if and (include "kafka.signs" .) (not (and .Values.tls.image .Values.tls.resources (hasKey .Values.tls "hosts"))) -}}
+{{- fail "\n\nA generated certificate needs tls.hosts, tls.image and tls.resources. Upgrade with --reset-then-reuse-values.\n" -}}
+{{- end -}}
+{{- end }}
+
 {{- define "kafka.password" -}}
 {{- include "common.secretValue" (dict "context" . "key" "password" "given" .Values.auth.password) -}}
 {{- end }}
@@ -35,7 +44,7 @@
 {{- if and .Values.tls.enabled (or .Values.tls.secret .Values.tls.requiredInside) }}SASL_SSL{{ else }}SASL_PLAINTEXT{{ end -}}
 {{- end }}
 {{- define "kafka.externalProtocol" -}}
-{{- ternary "SASL_SSL" (include "kafka.protocol" .) .Values.tls.required -}}
+{{- if .Values.tls.required }}SASL_SSL{{ else }}{{ include "kafka.protocol" . }}{{ end -}}
 {{- end }}
 
 {{/* The volume for /etc/kafka/tls. A script that finds a certificate there connects with TLS. */}}

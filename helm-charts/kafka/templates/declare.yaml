@@ -1,3 +1,4 @@
+{{- include "kafka.defaults" . -}}
 {{- define "kafka.declarations" -}}
 cluster-wide min.insync.replicas {{ ternary 2 1 (ge (int .Values.replicas) 3) }}
 {{- if .Values.standby.allowed }}

@@ -1,3 +1,4 @@
+{{- include "kafka.defaults" . -}}
 {{- define "kafka.mirrorMounts" -}}
 - {name: mirror, mountPath: /mirror, readOnly: true}
 - {name: settings, mountPath: /etc/kafka/settings, readOnly: true}

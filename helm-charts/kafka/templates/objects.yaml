@@ -1,3 +1,4 @@
+{{- include "kafka.defaults" . -}}
 {{- $alone := eq (int .Values.controllers) 0 -}}
 {{- $ports := ternary (dict "client" 9092 "internal" 9094 "controller" 9093) (dict "client" 9092 "internal" 9094) $alone -}}
 {{- $clients := list "client" -}}

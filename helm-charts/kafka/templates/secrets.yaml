@@ -1,3 +1,4 @@
+{{- include "kafka.defaults" . -}}
 {{- include "kafka.refuse" . -}}
 {{- $users := include "kafka.users" . | fromJsonArray -}}
 {{- $main := first $users -}}

@@ -1,3 +1,4 @@
+{{- include "kafka.defaults" . -}}
 {{/* A broker, a controller, or a node that is both. Takes a component with "role". */}}
 {{- define "kafka.server" -}}
 {{- $root := .context -}}

@@ -3,6 +3,7 @@
 form.yaml is the hand-written schema of the values: `use: NAME` includes a field of helm-charts/fields.yaml, and its
 sibling keys override it; `form` makes a form field; defaults come from values.yaml; the order is the file's.
 `words` next to a pattern describes the expected value, completing "This has to be …".
+`optional` next to properties lists those that may be missing, as new ones are with Helm's --reuse-values.
 """
 
 from __future__ import annotations
@@ -49,7 +50,8 @@ def _node(node: Mapping[str, Any], fields: Mapping[str, Any], values: Any, count
         # A null removes a value, and templates rely on all of them. A plain "required" would ask the user for input.
         # Secrets may be missing: the portal keeps them apart from the other values.
         needed = [key for key, child in made["properties"].items() if key in inner and not child.get("writeOnly")]
-        if needed:
+        optional = made.pop("optional", ())
+        if needed := [key for key in needed if key not in optional]:
             made["allOf"] = [{"required": needed}]
     elif values is not OPEN and (made.get("type") not in {"object", "array"} or "x-form" in made or values):
         made.setdefault("default", values)

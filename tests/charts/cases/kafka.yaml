@@ -2,6 +2,7 @@
 # refused: values that are refused, and words of the refusal.
 # stops: words of what a server does before it stops, by workload. since: examples that need a later Kubernetes than the oldest.
 stops: {shop: before-stop.sh, shop-controller: sleep}
+optional: [logins, service, tls.required, tls.requiredInside, tls.hosts, tls.resources, tls.image]  # --reuse-values lacks them
 alike: [mirror]
 unprobed: [shop-mirror]  # it takes no connections, and has to run while its source is away
 fixed: {auth: {password: The-same-every-time, internalPassword: Also-the-same}, clusterId: MkU3OEVBNTcwNTJENDM2Qg}
@@ -9,7 +10,6 @@ restarts:
   - {settings: {extra: {queued.max.requests: 500}}}
   - {auth: {password: Another-password}}
 quiet:
-  - {users: [{name: shop, access: read}], logins: {shop: {other: opening}, app-web: {app: web/web}}}
   - {networkPolicy: {clients: anywhere}}
 refused:
   - {case: a standby without a source, values: {standby: {follow: true, allowed: true}}, words: standby.follow needs}

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import random
-from contextlib import closing, suppress
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, contextmanager, suppress
+from threading import Event
 
-from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
+from confluent_kafka import Consumer, KafkaError, KafkaException, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
 from tests.cluster.path.commands import binding
@@ -20,13 +22,50 @@ def outside():
     return port, ("--set", f"external.enabled=true,external.firstNodePort={port}")
 
 
-def login(cluster, namespace, service, port):
+def login(cluster, namespace, service, port, user=""):
     node = cluster("-n", namespace, "get", "pod", f"{service}-0", "-o", "jsonpath={.status.hostIP}")
-    user = binding(cluster, namespace, f"{service}-binding")
+    own = binding(cluster, namespace, f"{service}-binding-{user}".removesuffix("-"))
     return {
-        "bootstrap.servers": f"{node}:{port}", "security.protocol": "SASL_PLAINTEXT", "sasl.mechanism": "PLAIN",
-        "sasl.username": user["username"], "sasl.password": user["password"],
+        "bootstrap.servers": f"{node}:{port}", "security.protocol": "SASL_PLAINTEXT",
+        "sasl.mechanism": own["sasl-mechanism"], "sasl.username": own["username"], "sasl.password": own["password"],
     }  # fmt: skip
+
+
+def is_refused(kafka):
+    """Return whether the broker refuses this login."""
+    errors = []
+    admin = AdminClient({**kafka, "error_cb": lambda error: errors.append(error.code())})
+    with suppress(KafkaException):
+        admin.list_topics(timeout=3)
+    admin.poll(0)
+    return KafkaError._AUTHENTICATION in errors
+
+
+@contextmanager
+def writing(current_login, topic):
+    """Write again and again, each time with a new client. Yield the set of each write's login and error."""
+    outcomes, stop = set(), Event()
+
+    def write(kafka):
+        def note(error, message=None):
+            if message is not None or error.code() == KafkaError._AUTHENTICATION:
+                outcomes.add((kafka["sasl.username"], error and error.name()))
+
+        producer = Producer({**kafka, "error_cb": note, "reconnect.backoff.max.ms": 500, "log_level": 0})
+        producer.produce(topic, b"tick", on_delivery=note)
+        assert producer.flush(120) == 0
+
+    def keep_writing():
+        while not stop.wait(1):
+            write(current_login())
+
+    with ThreadPoolExecutor() as pool:
+        writer = pool.submit(keep_writing)
+        try:
+            yield outcomes
+        finally:
+            stop.set()
+        writer.result()
 
 
 def read(kafka, group, count):

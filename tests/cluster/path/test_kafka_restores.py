@@ -1,4 +1,4 @@
-"""A Kafka with TLS of a private authority and users: its restore keeps all records, and a change revokes access."""
+"""A Kafka with its own certificate and users: a rotation and a restore keep all, and a change revokes access."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from confluent_kafka.admin import (
 
 from tests.cluster.charts.certificates import Authority
 from tests.cluster.path.commands import SMALL, binding, done, first_backup
-from tests.cluster.path.kafka_records import login, outside
+from tests.cluster.path.kafka_records import is_refused, login, outside, writing
 from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("kafka"), pytest.mark.usefixtures("store")]
@@ -91,8 +91,8 @@ def read(kafka, topic):
         return [message.value() for message in consumer.consume(end - first, 60)]
 
 
-def fill(kafka, shop):
-    """Write RECORDS, make a user, ACLs and settings by hand, and return a producer with an open transaction."""
+def fill(kafka):
+    """Write RECORDS, and make a user, ACLs and settings by hand."""
     admin, producer = AdminClient(kafka), Producer({**kafka, "compression.type": "zstd", "enable.idempotence": True})
     configure(admin, "broker", "0", "log.retention.ms", "-1")
     configure(admin, "topic", "orders", "flush.ms", "77777777")
@@ -109,6 +109,9 @@ def fill(kafka, shop):
             producer.produce(topic, value, timestamp=int(time.time() - age) * 1000)
     assert producer.flush(60) == 0
     configure(admin, "topic", "customers", "cleanup.policy", "compact")
+
+
+def open_transaction(shop):
     producer = Producer({**shop, "transactional.id": "shop-1", "transaction.timeout.ms": 900_000})
     producer.init_transactions(90)
     producer.begin_transaction()
@@ -142,7 +145,7 @@ def assert_revoked(kafka, shop, connected):
     """Check what AFTER leaves; `connected` is a producer of the removed user from before the change."""
     admin = AdminClient(kafka)
     assert write(Producer(shop)) == write(connected) == KafkaError.TOPIC_AUTHORIZATION_FAILED
-    assert sorted(admin.describe_user_scram_credentials().result(60)) == ["eve", "shop"]
+    assert sorted(admin.describe_user_scram_credentials().result(60)) == ["eve", "shop.b"]
     assert AdminClient(shop).list_topics("orders", 60).topics["orders"].error is None
     assert write(Producer(shop), "history") is None
     assert write(Producer(as_user(kafka, "eve", "made-by-hand")), "history") is None
@@ -155,6 +158,23 @@ def assert_only_changed_retention_is_lowered(kafka):
     orders = settings(admin, "orders")
     assert (orders["retention.ms"], orders["retention.bytes"]) == ("999999999", "8000000")
     assert settings(admin, "kept").items() >= KEPT.items()
+
+
+def rotate_all(aw, kubectl, name, kafka):
+    """Rotate under a client of the main user, whose mechanism PLAIN makes the broker restart."""
+
+    def current():
+        own = binding(kubectl, name, f"{name}-binding")
+        return {**kafka, "sasl.username": own["username"], "sasl.password": own["password"]}
+
+    admin = AdminClient(kafka)
+    results(admin.create_topics([NewTopic("ticks", 1)]))
+    with writing(current, "ticks") as outcomes:
+        aw.run("users", "rotate", name, "--all", seconds=600)
+    assert outcomes == {("app", None), ("app.b", None)}
+    assert is_refused(kafka)
+    admin = AdminClient(current())
+    results(admin.delete_topics(["ticks"]))
 
 
 def test_a_restore_keeps_all_records_and_a_change_revokes_access(aw, kubectl, name, kafka_index, tmp_path):
@@ -175,11 +195,11 @@ def test_a_restore_keeps_all_records_and_a_change_revokes_access(aw, kubectl, na
 
     tls = {"security.protocol": "SASL_SSL", "ssl.ca.pem": authority.certificate}
     kafka = login(kubectl, name, name, port) | tls
-    shop, gone = (
-        as_user(kafka, user, binding(kubectl, name, f"{name}-binding-{user}")["password"]) for user in ("shop", "gone")
-    )
     first_backup(aw, name)
-    transaction = fill(kafka, shop)
+    fill(kafka)
+    rotate_all(aw, kubectl, name, kafka)
+    kafka, shop, gone = (login(kubectl, name, name, port, user) | tls for user in ("", "shop", "gone"))
+    transaction = open_transaction(shop)
     (warning,) = done(aw, "backups", "create", name)["warnings"]
     transaction.abort_transaction(60)
     assert "open transaction" in warning and "up to 1 of orders" in warning
@@ -187,9 +207,12 @@ def test_a_restore_keeps_all_records_and_a_change_revokes_access(aw, kubectl, na
     assert (newest["warnings"], newest["holds"]) == ([warning], {"records": 6101})  # without the compacted topic
 
     beside = f"external.enabled=true,external.firstNodePort={port + 1}"
-    warnings = done(aw, "backups", "restore", name, "--as", copy, "--set", beside)["warnings"]
+    generated = "tls.secret=,tls.required=true,tls.requiredInside=true"
+    warnings = done(aw, "backups", "restore", name, "--as", copy, "--set", f"{beside},{generated}")["warnings"]
     assert warning in warnings
-    assert_restored(login(kubectl, name, copy, port + 1) | tls, warnings)
+    signed = tls | {"ssl.ca.pem": binding(kubectl, name, f"{copy}-binding")["certificates"]}
+    assert signed != tls
+    assert_restored(login(kubectl, name, copy, port + 1) | signed, warnings)
 
     connected = Producer(gone)
     assert write(connected) is None

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import ssl
 import time
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
@@ -11,11 +12,13 @@ import pytest
 from confluent_kafka import Consumer, ConsumerGroupTopicPartitions, Producer, TopicPartition
 from confluent_kafka.admin import AclBinding, AclBindingFilter, AdminClient, ConfigResource, NewTopic
 
-from tests.cluster.charts.certificates import Authority
-from tests.cluster.path.commands import SMALL, done
-from tests.cluster.path.kafka_records import RECORDS, fill, login, outside, read
+from tests.cluster.charts.webapp_client import APP
+from tests.cluster.path.commands import SMALL, binding, done
+from tests.cluster.path.kafka_records import RECORDS, fill, is_refused, login, outside, read, writing
+from tests.support.build_sources import address_for_pods
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("moves"), pytest.mark.alone]
+PYTHON = {"repository": "library/python", "tag": "3.13-slim"}
 EVE = AclBinding("topic", "orders", "literal", "User:eve", "*", "write", "allow")
 
 
@@ -79,10 +82,10 @@ def test_a_move_under_writes_loses_no_record_and_each_group_goes_on(aw, kubectl,
     admin.delete_topics(["app-heartbeats"])["app-heartbeats"].result()
 
     with ThreadPoolExecutor() as pool:
-        writing = pool.submit(write_until_refused, kafka)
+        writer = pool.submit(write_until_refused, kafka)
         moved = aw.json(*move, seconds=600, code=None)
         assert moved["state"] == "succeeded", moved["error"]
-        count, last = writing.result()
+        count, last = writer.result()
     print(f"{count} writes; the move ended {time.monotonic() - last:.0f} s after the last")
     assert "take over" in str(moved["steps"])
     node = second("get", "nodes", "-o", "jsonpath={.items[0].status.addresses[0].address}")
@@ -104,13 +107,31 @@ def test_a_move_under_writes_loses_no_record_and_each_group_goes_on(aw, kubectl,
     assert {one for one in admin.list_topics().topics if one[0] != "_"} == {"orders", "ticks.internal", "idle"}
 
 
-def test_a_standby_is_read_only_outlives_its_mirror_and_takes_over_from_a_lost_source(aw, kubectl, kafka_index, name):
+def make_public(aw, name, kafka):
+    """Return the settings of a client that knows only the load balancer."""
+    aw.run("services", "public", name, "--allow", address_for_pods(), seconds=400)
+    uri = aw.wait_for(lambda: aw.json("services", "public", name)["uri"], 60, "it has a URI")
+    public = kafka | {"bootstrap.servers": uri}
+    (broker,) = AdminClient(public).list_topics(timeout=60).brokers.values()
+    assert uri == f"SASL_SSL://{broker.host}:{broker.port}"
+    return public
+
+
+def bind_app(aw, kubectl, name, folder):
+    """Install an app that is bound to Kafka, and check that it has its own login."""
+    (values := folder / "app.json").write_text(json.dumps({**APP, "image": PYTHON}))
+    done(aw, "install", "webapp", "web", *SMALL, "--namespace", name, "--values", str(values), "--bind", name)
+    assert kubectl("-n", name, "exec", "deploy/web", "--", "printenv", "KAFKA_USERNAME").strip() == "app-web"
+
+
+def test_a_standby_is_read_only_outlives_a_rotation_and_its_mirror_and_takes_over_from_a_lost_source(
+    aw, kubectl, kafka_index, name, tmp_path
+):
     def standby():
         return aw.json("standbys", "list", "copy")[0]
 
-    def secure(service, port):
-        tls = {"security.protocol": "SASL_SSL", "ssl.ca.pem": authority.certificate, "sasl.mechanism": "SCRAM-SHA-512"}
-        return login(kubectl, name, service, port) | tls
+    def secure(service, port, user=""):
+        return login(kubectl, name, service, port, user) | {"security.protocol": "SASL_SSL", "ssl.ca.pem": authority}
 
     def write(kafka, value):
         producer, errors = Producer({**kafka, "message.timeout.ms": 30_000}), []
@@ -118,21 +139,30 @@ def test_a_standby_is_read_only_outlives_its_mirror_and_takes_over_from_a_lost_s
         producer.flush()
         return errors[0] and errors[0].name()
 
-    authority = Authority()
-    nodes = kubectl("get", "nodes", "-o", "jsonpath={.items[*].status.addresses[0].address}").split()
-    secret = {
-        "apiVersion": "v1",
-        "kind": "Secret",
-        "metadata": {"name": "tls"},
-        "data": authority.secret_data([], nodes),
-    }
-    kubectl("create", "namespace", name)
-    kubectl("-n", name, "create", "-f", "-", stdin=json.dumps(secret))
-    secured = ("--set", "tls.enabled=true,tls.secret=tls,auth.mechanism=SCRAM-SHA-512")
-    fill(source := secure(name, reachable(aw, kubectl, name, *kafka_index, *secured)))
-    read(source, "done", len(RECORDS))
+    port = reachable(aw, kubectl, name, *kafka_index, "--set", "tls.required=true,auth.mechanism=SCRAM-SHA-512")
+    authority = binding(kubectl, name, f"{name}-binding")["ca.crt"]
+    host = kubectl("get", "nodes", "-o", "jsonpath={.items[0].status.addresses[0].address}")
+    bind_app(aw, kubectl, name, tmp_path)
+    fill(app := make_public(aw, name, secure(name, port, "app-web")))
+    read(app, "done", len(RECORDS))
+    admin, address = AdminClient(app), {"bootstrap.servers": app["bootstrap.servers"]}
+    admin.create_topics([NewTopic("ticks", 1)])["ticks"].result(60)
+    assert admin.create_acls([EVE])[EVE].exception(60).args[0].name() == "CLUSTER_AUTHORIZATION_FAILED"
+    done(aw, "services", "uninstall", "web", "--namespace", name)
     done(aw, "standbys", "create", name, "--cluster", "real", "--as", "copy")
     aw.wait_for(lambda: standby()["lag_seconds"] == 0, 120, "it has caught up")
+    aw.wait_for(lambda: is_refused(app), 120, "the login has gone with its binding")
+
+    broker = ("-n", name, "get", "pod", f"{name}-0", "-o", "jsonpath={.status.containerStatuses[0].containerID}")
+    before, certificate, former = kubectl(*broker), ssl.get_server_certificate((host, port)), secure(name, port)
+    with writing(lambda: secure(name, port) | address, "ticks") as outcomes:
+        kubectl("-n", name, "exec", f"{name}-0", "-c", "certificate", "--", "touch", "-d-31days", "/tls/server.pem")
+        done(aw, "users", "rotate", name)
+        done(aw, "users", "create", name, "ticker", "--option", "topics=tick*", "--option", "groups=")
+        aw.wait_for(lambda: ssl.get_server_certificate((host, port)) != certificate, 60, "the certificate is renewed")
+    assert (outcomes, kubectl(*broker)) == ({("app", None), ("app.b", None)}, before)
+    assert is_refused(former | address)
+    source, ticker = secure(name, port) | address, secure(name, port, "ticker")
 
     port, external = outside()
     kubectl("-n", name, "delete", "pod", "-l", "app.kubernetes.io/component=mirror", "--grace-period=1")
@@ -148,5 +178,8 @@ def test_a_standby_is_read_only_outlives_its_mirror_and_takes_over_from_a_lost_s
     kubectl("-n", name, "scale", "deployment", "copy-mirror", "--replicas=0")
     aw.wait_for(lambda: aw.health(name)["verdict"] != "healthy")
     done(aw, "standbys", "promote", "copy", "--yes", "--source-is-off")
-    assert write(copy, b"new") is None
+    assert is_refused(copy)
+    copy, ticker = (user | {"bootstrap.servers": copy["bootstrap.servers"]} for user in (source, ticker))
+    assert (write(copy, b"new"), write(ticker, b"other")) == (None, "TOPIC_AUTHORIZATION_FAILED")
+    assert list(AdminClient(ticker).list_topics(timeout=60).topics) == ["ticks"]
     assert [value for _, value, _ in everything(copy, "done", "orders")][-2:] == [b"last", b"new"]

@@ -210,6 +210,37 @@ def test_a_service_that_a_value_of_its_own_opens_is_named_too(team, is_open, has
     assert team.client.delete(path).json()["code"] == "public.not_possible"
 
 
+def test_a_user_has_the_options_that_its_package_offers(team):
+    version = team.world.version
+    version.definition["users"] = {**version.definition["users"], "options": ["topics", "rate"]}
+    fields = {"topics": {"type": "array", "items": {"pattern": "^[a-z*]+$"}}, "rate": {"type": "integer"}}
+    version.schema["properties"]["users"] = {"type": "array", "items": {"properties": fields}}
+    version.save()
+    db = team.world.installed("db")
+    for wrong in ({"rate": "1MB"}, {"topics": "a;b"}, {"access": "owner"}):
+        assert team.post(db, "users", name="shop", options=wrong) == "access.invalid_option"
+    team.post(db, "users", name="shop", access="read", options={"topics": "orders,cl*", "rate": "1024"})
+    entry = {"name": "shop", "access": "read", "topics": ["orders", "cl*"], "rate": 1024}
+    assert team.applied("db")[-1]["users"] == [entry]
+    shown = team.client.get(f"/api/v1/services/{db.pk}/users/").json()["results"][1]
+    assert (shown["access"], shown["options"]) == ("read", {"topics": "orders, cl*", "rate": "1024"})
+
+
+@pytest.mark.parametrize(
+    ("tls", "is_clear_text"),
+    [({"enabled": True}, True), ({"enabled": True, "secret": "own"}, False), ({"required": True}, False)],
+)
+def test_tls_that_is_only_offered_leaves_a_value_of_its_own_in_clear_text(team, tls, is_clear_text):
+    db = team.world.installed("db")
+    db.version.definition["outside"] = {"enabled": "external.enabled", "tls": ["tls.enabled", "tls.secret"]}
+    db.version.save()
+    db.values = {"external": {"enabled": True}, "tls": tls}
+    db.save()
+    path = f"/api/v1/services/{db.pk}/public/"
+    assert team.client.get(path).json()["is_clear_text"] == is_clear_text
+    assert team.client.delete(path).json()["code"] == "public.not_possible"
+
+
 def test_a_public_service_in_clear_text_is_named_and_a_missing_load_balancer_too(team):
     db = team.world.installed("db", values={"service": {"type": "NodePort"}})
     path = f"/api/v1/services/{db.pk}/public/"

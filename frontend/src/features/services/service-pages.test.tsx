@@ -1149,7 +1149,32 @@ test('a restart is confirmed first and sends the displayed generation as If-Matc
 
 describe('the Access tab', () => {
   const main = { name: 'app', access: 'owner', database: 'app', origin: 'main', rotated_at: null, is_rotating: false }
-  const users = { refusal: '', levels: ['read', 'write'], databases: ['app'], after_leak: '' }
+  const users = { refusal: '', levels: ['read', 'write'], databases: ['app'], after_leak: '', options: [] }
+
+  test('a new user gets the options that are filled in', async () => {
+    given({ has_access: true })
+    const options = ['Topics', 'Groups'].map((title) => ({ name: title.toLowerCase(), title, description: '' }))
+    const results = [{ ...main, used_by: [], options: { topics: 'clicks' } }]
+    answer('get', 'services/s1/users/', { ...users, options, results })
+    answer('get', 'services/s1/policies/', { policies: [], options: {}, actions: [], pause: null })
+    const sent: unknown[] = []
+    server.use(
+      http.post('*/api/v1/services/s1/users/', async ({ request }) => {
+        sent.push(await request.json())
+        const fields = { 'options.topics': ['Not a topic.'] }
+        return HttpResponse.json({ ...problem('access.invalid_option', 'Refused', ''), fields }, { status: 400 })
+      }),
+    )
+    const { user } = renderAt('/o/tern/services/s1/access')
+    await screen.findByText('Topics: clicks')
+    await user.click(screen.getByRole('button', { name: 'Create a user' }))
+    const dialog = within(await screen.findByRole('dialog'))
+    await user.type(dialog.getByLabelText('Name'), 'shop')
+    await user.type(dialog.getByLabelText('Topics'), 'a;b')
+    await user.click(dialog.getByRole('button', { name: 'Create' }))
+    await dialog.findByText('Not a topic.')
+    expect(sent).toEqual([{ name: 'shop', access: 'write', database: '', options: { topics: 'a;b' } }])
+  })
 
   test('a rotation names the services that will restart, and the main user cannot be deleted', async () => {
     given({ has_access: true })
