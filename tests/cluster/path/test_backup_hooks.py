@@ -181,7 +181,7 @@ seq 100 | kafka console-producer --topic orders
 """
 DESCRIBE = """
 kafka topics --describe --exclude-internal | grep PartitionCount | sed 's/TopicId: [^\t]*//'
-kafka acls --list
+kafka acls --list | grep -v name=password/
 """
 
 

@@ -91,27 +91,28 @@ def read(kafka, topic):
         return [message.value() for message in consumer.consume(end - first, 60)]
 
 
-def fill(kafka):
-    """Write RECORDS, and make a user, ACLs and settings by hand."""
+def grant_by_hand(kafka):
+    admin = AdminClient(kafka)
+    scram = ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096)
+    results(admin.alter_user_scram_credentials([UserScramCredentialUpsertion("eve", scram, b"made-by-hand")]))
+    for user in ("eve", "shop"):
+        results(admin.create_acls([AclBinding("topic", "history", "literal", f"User:{user}", "*", "write", "allow")]))
+
+
+def fill(kafka, shop):
+    """Write RECORDS, make settings by hand, and return a producer with an open transaction."""
     admin, producer = AdminClient(kafka), Producer({**kafka, "compression.type": "zstd", "enable.idempotence": True})
     configure(admin, "broker", "0", "log.retention.ms", "-1")
     configure(admin, "topic", "orders", "flush.ms", "77777777")
     for limit in LIMITS:  # as a restore raises them
         configure(admin, "topic", "orders", limit, "999999999")
     results(admin.create_topics([NewTopic(topic, 1, config=own) for topic, own in TOPICS.items()]))
-    scram = ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096)
-    results(admin.alter_user_scram_credentials([UserScramCredentialUpsertion("eve", scram, b"made-by-hand")]))
-    for user in ("eve", "shop"):
-        results(admin.create_acls([AclBinding("topic", "history", "literal", f"User:{user}", "*", "write", "allow")]))
     for topic in TOPICS:
         age = 30 * 86400 if topic == "history" else 0
         for value in RECORDS[topic]:
             producer.produce(topic, value, timestamp=int(time.time() - age) * 1000)
     assert producer.flush(60) == 0
     configure(admin, "topic", "customers", "cleanup.policy", "compact")
-
-
-def open_transaction(shop):
     producer = Producer({**shop, "transactional.id": "shop-1", "transaction.timeout.ms": 900_000})
     producer.init_transactions(90)
     producer.begin_transaction()
@@ -196,10 +197,10 @@ def test_a_restore_keeps_all_records_and_a_change_revokes_access(aw, kubectl, na
     tls = {"security.protocol": "SASL_SSL", "ssl.ca.pem": authority.certificate}
     kafka = login(kubectl, name, name, port) | tls
     first_backup(aw, name)
-    fill(kafka)
+    grant_by_hand(kafka)
     rotate_all(aw, kubectl, name, kafka)
     kafka, shop, gone = (login(kubectl, name, name, port, user) | tls for user in ("", "shop", "gone"))
-    transaction = open_transaction(shop)
+    transaction = fill(kafka, shop)
     (warning,) = done(aw, "backups", "create", name)["warnings"]
     transaction.abort_transaction(60)
     assert "open transaction" in warning and "up to 1 of orders" in warning

@@ -18,7 +18,7 @@ from tests.cluster.path.kafka_records import RECORDS, fill, is_refused, login, o
 from tests.support.build_sources import address_for_pods
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("moves"), pytest.mark.alone]
-PYTHON = {"repository": "library/python", "tag": "3.13-slim"}
+WEB = {**APP, "env": {**APP["env"], "VERSION": "1"}, "image": {"repository": "library/python", "tag": "3.13-slim"}}
 EVE = AclBinding("topic", "orders", "literal", "User:eve", "*", "write", "allow")
 
 
@@ -119,7 +119,7 @@ def make_public(aw, name, kafka):
 
 def bind_app(aw, kubectl, name, folder):
     """Install an app that is bound to Kafka, and check that it has its own login."""
-    (values := folder / "app.json").write_text(json.dumps({**APP, "image": PYTHON}))
+    (values := folder / "app.json").write_text(json.dumps(WEB))
     done(aw, "install", "webapp", "web", *SMALL, "--namespace", name, "--values", str(values), "--bind", name)
     assert kubectl("-n", name, "exec", "deploy/web", "--", "printenv", "KAFKA_USERNAME").strip() == "app-web"
 
