@@ -30760,6 +30760,9 @@ components:
         rotated_at:
           type: string
           nullable: true
+        restarts_servers:
+          type: boolean
+          description: Its rotation restarts the servers.
         is_rotating:
           type: boolean
           description: Two passwords work, until a rotation has finished.
@@ -30770,6 +30773,7 @@ components:
       - name
       - options
       - origin
+      - restarts_servers
       - rotated_at
       - used_by
     ServiceUsers:

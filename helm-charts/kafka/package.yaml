@@ -129,14 +129,14 @@ procedures:
     summary: Moves as few replicas as possible so that all brokers hold the same number.
     steps:
       - {title: Rebalance partitions across all brokers, pods: one, component: server, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
-defaults: {tls: {enabled: true}}
 users:
   access: {read: {access: read}, write: {access: write}, owner: {access: owner}}
   options: [topics, groups, transactions, producerByteRate, consumerByteRate]
   forBindings: true
+  restartsWhen: {path: auth.mechanism, equals: PLAIN}
   afterLeak: >-
-    With the mechanism PLAIN the brokers restart in turn, twice. Otherwise restart the service to end open connections. The certificate
-    authority stays, and so do the passwords between the brokers and of standbys, which no binding has.
+    Unless the brokers restart, restart the service to end open connections. Create its standbys again: they admit the former passwords.
+    The certificate authority stays, and so do the passwords between the brokers and of the mirror, which no binding has.
 standby:
   enabled: standby.follow
   component: server
@@ -145,6 +145,7 @@ standby:
   mirror:
     when: [{path: standby.allowed, equals: true}, {path: external.enabled, equals: true}]
     values: {standby.source.host: external.host, standby.source.port: external.firstNodePort}
+    fixed: [tls.required]
     component: mirror
     command: [python3, /mirror/mirror.py]
 carry:
@@ -298,6 +299,7 @@ probe:
           --max-block-ms 20000 --message-send-max-retries 100 <<<written 2>&1) || fail "take writes"
         said=$(kafka console-consumer --topic $topic --partition 0 --offset earliest --max-messages 1 --timeout-ms 20000 2>&1)
         grep -qx written <<<"$said" || fail "return what was written"
+        [ ! -e /tmp/run/certificate.failed ] || { say "$HOSTNAME has not loaded its new certificate. Its log says why."; exit 75; }
       - "{release}.{namespace}.svc.{values.clusterDomain}"
       - "{values.auth.mechanism}"
 reports:
@@ -389,6 +391,21 @@ snippets:
           "bootstrap.servers": "{host}:{port}", "security.protocol": "{security_protocol}", "sasl.mechanism": "{sasl_mechanism}",
           "sasl.username": "{username}", "sasl.password": open("{password_file}").read().strip(), "acks": "all",
           # With TLS: "ssl.ca.location": "/bindings/kafka/ca.crt", an entry of the binding.
+      })
+  - id: python-bound
+    for: cluster
+    title: Python, in a bound app
+    language: python
+    text: |
+      import os
+
+      from confluent_kafka import Producer
+
+      # A bound app has a login of its own, whose mechanism may differ from the main user's.
+      producer = Producer({
+          "bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"], "security.protocol": os.environ["KAFKA_SECURITY_PROTOCOL"],
+          "sasl.mechanism": os.environ["KAFKA_SASL_MECHANISM"],
+          "sasl.username": os.environ["KAFKA_USERNAME"], "sasl.password": os.environ["KAFKA_PASSWORD"], "acks": "all",
       })
   - {id: console, for: cluster, title: Console, language: shell, text: "kafka-console-producer.sh --bootstrap-server {host}:{port} --command-config client.properties --topic NAME"}
 notes: >-

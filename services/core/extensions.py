@@ -80,6 +80,7 @@ KEPT_VALUES: Point[Callable[[Service, Mapping[str, Any], Mapping[str, Any] | Non
 GUARDS: Point[Callable[[Service, Choice], Iterable[GuardRefusal]]] = Point(
     "services.model_releases.guards.refusals",
     "services.standbys.guards.refusals",
+    "services.standbys.guards.mirror_refusals",
     "services.logins.guards.refusals",
 )
 # Says what else a change of the major version means for a service.

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from catalog.models import Version
-from catalog.rules.values import find
+from catalog.rules.values import find, holds
 from services.core.models import Service
 from services.core.rules.network.binding_names import qualified
 from services.core.rules.values import logins
@@ -65,7 +65,7 @@ def describe(service: Service) -> dict[str, Any]:
     """Return the users with their access and bound services, and what can be created."""
     levels, values = declared(service).get("access", {}), effective_values.merged_values(service)
     listed = {entry["name"]: entry for entry in values.get("users") or []} if levels else {}
-    offered = options(service)
+    offered, restarts = options(service), declared(service).get("restartsWhen")
     entries, apps = logins.entries(values), apps_by_user(service) if levels else {}
     results = [
         {
@@ -73,6 +73,7 @@ def describe(service: Service) -> dict[str, Any]:
             "access": rules.access_of(listed[name], levels, offered) if name in listed else "owner",
             "origin": "listed" if name in listed else "binding" if number else "main",
             "used_by": apps[name], "rotated_at": entries.get(name, {}).get("rotatedAt"),
+            "restarts_servers": not number and bool(restarts) and holds({"when": restarts}, values),
             "is_rotating": "other" in entries.get(name, {}),
         }
         for number, (name, database) in enumerate(users(service).items())

@@ -68,8 +68,9 @@ def start(tmp_path: Path, inner: socket.socket) -> Start:
     program(tmp_path / "opt/kafka/bin/kafka-storage.sh", 'echo "storage $*"')
     program(tmp_path / "bin/sleep", "")
     (tmp_path / "etc/kafka/auth").mkdir(parents=True)
-    for secret in ("internal-password", "logins", "cluster-id"):
+    for secret in ("internal-password", "cluster-id"):
         (tmp_path / "etc/kafka/auth" / secret).write_text("x" * 22)
+    (tmp_path / "etc/kafka/auth/logins").write_text("app first\napp.b second\nshop third\n")
 
     def run(
         *others: str,

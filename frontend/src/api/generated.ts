@@ -10837,6 +10837,8 @@ export interface components {
             origin: string;
             used_by: components["schemas"]["BoundApp"][];
             rotated_at: string | null;
+            /** @description Its rotation restarts the servers. */
+            restarts_servers: boolean;
             /** @description Two passwords work, until a rotation has finished. */
             is_rotating: boolean;
         };

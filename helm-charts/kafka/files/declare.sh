@@ -1,8 +1,9 @@
 #!/bin/bash
 # Applies what is declared: users with their passwords, ACLs and quotas, topics with their settings. Idempotent.
 # Each line of DECLARATIONS is one of these:
-#   cluster-wide NAME VALUE | owner USER | user LOGIN | allow LOGIN topic|group|transactional-id|cluster NAME OPERATIONS
+#   cluster-wide NAME VALUE | owner LOGIN | user LOGIN | allow LOGIN topic|group|transactional-id|cluster NAME OPERATIONS
 #   quota LOGIN NAME VALUE | copy LOGIN NEW-LOGIN, which gets the ACLs and quotas that the first was given by hand
+#   closed LOGIN NEW-LOGIN: the first loses its password and the ACLs that were copied
 #   topic NAME PARTITIONS REPLICAS SETTING=VALUE…
 #
 # It removes the users, ACLs, quotas and settings that it has declared before and no longer does, and nothing else. Its inventory is in Kafka's
@@ -135,7 +136,7 @@ for name in $(declarations owner); do  # in place of a super user, whom the fenc
     kafka acls --add --deny-principal 'User:*' --group '*' --operation Read >/dev/null
   fi
   say "$name may do everything"
-  kafka acls --add --allow-principal "User:$name" --allow-principal "User:$name.b" --operation All --cluster --topic '*' --group '*' --transactional-id '*' >/dev/null
+  kafka acls --add --allow-principal "User:$name" --operation All --cluster --topic '*' --group '*' --transactional-id '*' >/dev/null
 done
 
 entries | sort -u >/tmp/run/declared
@@ -154,14 +155,18 @@ done < <(declarations copy)
 comm -23 /tmp/run/declared /tmp/run/acls | sed -n '/^acl\//p' | change_acls --add
 # After the new grants, so that a narrowed user keeps working; before passwords and topics, which take long and may be refused.
 comm -12 /tmp/run/obsolete /tmp/run/acls | change_acls --remove --force
+[ -e /etc/kafka/settings/follows ] || while read -r closed open; do  # a standby's source may have opened it again
+  comm -12 <(by_hand "$open" "$closed") /tmp/run/acls | change_acls --remove --force
+done < <(declarations closed)
 
 users=
-[ -z "$(declarations user; declarations copy; obsolete user)" ] || users=$(kafka configs --describe --entity-type users)
+[ -z "$(declarations user; declarations copy; declarations closed; obsolete user)" ] || users=$(kafka configs --describe --entity-type users)
 has_password() { grep -q "user-principal '${1//./[.]}' are .*SCRAM-SHA-512" <<<"$users"; }
 
-for name in $(obsolete user); do
+for name in $({ obsolete user; declarations closed | cut -d ' ' -f 1; } | sort -u); do
+  has_password "$name" || continue
   say "user $name is removed"
-  if has_password "$name"; then kafka configs --alter --entity-type users --entity-name "$name" --delete-config SCRAM-SHA-512 >/dev/null; fi
+  kafka configs --alter --entity-type users --entity-name "$name" --delete-config SCRAM-SHA-512 >/dev/null
 done
 
 # Prints the quotas that a login has, as NAME=VALUE.
@@ -182,7 +187,8 @@ for name in $({ declarations quota; obsolete quota | tr / ' '; declarations copy
 done
 
 for name in $(declarations user); do
-  if has_password "$name" && grep -qxF "$(password_entry "$name")" /tmp/run/made; then continue; fi
+  # A rollback to an earlier chart may have changed auth.password without its digest.
+  if [ "$name" != "$APP_USER" ] && has_password "$name" && grep -qxF "$(password_entry "$name")" /tmp/run/made; then continue; fi
   say "user $name"
   secret=$(password "$name")
   inventory "$(grep "^password/${name//./[.]}/" /tmp/run/obsolete)" --remove --force  # first, or a rollback after a failure would skip this login

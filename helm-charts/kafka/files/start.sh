@@ -30,7 +30,7 @@ if [ "$ROLE" != controller ]; then
   clients=CLIENT://$self:9092,INTERNAL://$self:9094,FORWARDED://127.0.0.1:$((19092 + ordinal))
   if [ -n "${EXTERNAL_PORT:-}" ]; then clients+=,EXTERNAL://$EXTERNAL_HOST:$((EXTERNAL_PORT + ordinal)); fi
   if [ -e /tls/server.pem ]; then clients+=,TLS://$self:9097 certificate=(/tls/server.pem); fi
-  if [ -n "${PUBLIC_HOSTS:-}" ]; then clients+=,PUBLIC://$(cut -d ' ' -f $((ordinal + 1)) <<<"$PUBLIC_HOSTS"):9098; fi
+  if [ -n "${PUBLIC_HOSTS:-}" ]; then clients+=,PUBLIC://$(cut -d ' ' -f $((ordinal + 1)) <<<"$PUBLIC_HOSTS"):$((9098 + ordinal)); fi
   if [ "$ROLE" = node ]; then advertised=$clients,$advertised; else advertised=$clients; fi
   outer=$login
   while read -r name password; do

@@ -1,7 +1,8 @@
 {{/*
 A JSON list of all users, that of auth.username first. Each has the keys of its entry, "login" and "password" as its binding has them,
-"logins" (dict LOGIN PASSWORD) with all that must work, "kept", its password before any rotation, and "opening", the login that a
-rotation is adding. The second login is NAME.b: users are also made by hand, and one of those may well be called NAME_b.
+"logins" (dict LOGIN PASSWORD) with all that must work, "kept", its password before any rotation, "opening", the login that a
+rotation is adding, and "closed", the one that it has ended.
+The second login is NAME.b: users are also made by hand, and one of those may well be called NAME_b.
 */}}
 {{- define "kafka.users" -}}
 {{- $users := list (dict "name" .Values.auth.username "kept" (include "kafka.password" .)) -}}
@@ -24,6 +25,9 @@ rotation is adding. The second login is NAME.b: users are also made by hand, and
 {{- range $slot, $password := $slots.open -}}
 {{- $_ := set $user.logins (get $names $slot) $password -}}
 {{- if and (ne $slot $slots.slot) (eq (get $.Values.logins $user.name).other "opening") }}{{ $_ := set $user "opening" (get $names $slot) }}{{ end -}}
+{{- end -}}
+{{- if and (eq (len $slots.open) 1) (get $.Values.logins .name | default dict).rotatedAt -}}
+{{- $_ := set $user "closed" (omit $names $slots.slot | values | first) -}}
 {{- end -}}
 {{- end -}}
 {{- toJson $users -}}

@@ -7,10 +7,11 @@
 {{- $isPublic := eq .Values.service.type "LoadBalancer" -}}
 {{- $open := concat (ternary (list "external") list .Values.external.enabled) (ternary (list 9098) list $isPublic) -}}
 {{ include "common.clientService" (dict "context" . "ports" $offered "service" dict) }}
+{{- /* Each has another port: the load balancers of k3s share the addresses of the nodes. */}}
 {{- range until (ternary (max .Values.replicas .Values.service.loadBalancers | int) 0 $isPublic) }}
 {{- $pod := dict "statefulset.kubernetes.io/pod-name" (printf "%s-%d" (include "common.fullname" $) .) }}
 ---
-{{ include "common.clientService" (dict "context" $ "suffix" (printf "public-%d" .) "selector" $pod "ports" (list (dict "name" "public" "port" 9098 "target" 9098))) }}
+{{ include "common.clientService" (dict "context" $ "suffix" (printf "public-%d" .) "selector" $pod "ports" (list (dict "name" "public" "port" (add 9098 .) "target" 9098))) }}
   publishNotReadyAddresses: true
 {{- end }}
 ---

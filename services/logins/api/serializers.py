@@ -72,6 +72,7 @@ class ServiceUserOut(Out):
     origin = serializers.CharField(help_text="main, listed for one in the values, or binding for an app's own.")
     used_by = BoundAppOut(many=True)
     rotated_at = serializers.CharField(allow_null=True)
+    restarts_servers = serializers.BooleanField(help_text="Its rotation restarts the servers.")
     is_rotating = serializers.BooleanField(help_text="Two passwords work, until a rotation has finished.")
 
 

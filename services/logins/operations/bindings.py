@@ -10,7 +10,7 @@ from anywhere.operations.errors import OperationFailed, OperationInProgress, ope
 from anywhere.operations.models import ACTIVE, Operation, State
 from anywhere.operations.run import Run
 from services.core.actions.service_requests import request_patch
-from services.core.models import Service
+from services.core.models import Service, ServiceState
 from services.core.operations import children
 from services.core.selectors import bindings, effective_values
 from services.logins import actions, errors, rules, selectors
@@ -23,7 +23,7 @@ def ensure_own_logins(run: Run, gateways: Gateways, service: Service) -> bool:
     values = effective_values.merged_values(service)
     sources = selectors.main_bindings(service, values) if any(values["bindings"].values()) else {}
     offering = {key: source for key, source in sources.items() if selectors.declared(source).get("forBindings")}
-    before = effective_values.last_working_values(service).get("bindings", {}) if offering else {}
+    before = _earlier_bindings(service) if offering else {}
     for key, source in offering.items():
         step = f"login-{source.pk.hex[-12:]}"
         has_begun = any(one["name"] == step for one in run.steps)
@@ -34,6 +34,19 @@ def ensure_own_logins(run: Run, gateways: Gateways, service: Service) -> bool:
             request = partial(_request, run, step, service, source, summary)
             children.delegate_in_turn(run, step, request, subject_id=source.pk, summary=summary)
     return bool(offering)
+
+
+def _earlier_bindings(service: Service) -> dict[str, str]:
+    """Return the bindings that keep their user. A moved service keeps the main user where its original has that."""
+    if values := effective_values.last_working_values(service):
+        return dict(values.get("bindings", {}))
+    relatives = Service.objects.filter(family=service.family, namespace=service.namespace, name=service.name)
+    original = relatives.filter(state=ServiceState.PRESENT).exclude(pk=service.pk).order_by("created_at").last()
+    if original is None:
+        return {}
+    values = effective_values.last_working_values(original)
+    sources = selectors.main_bindings(original, values)
+    return {key: values["bindings"][key] for key in sources if not bindings.own_secret(original, sources[key])}
 
 
 def _database(service: Service, source: Service) -> str:

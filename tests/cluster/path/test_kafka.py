@@ -15,6 +15,10 @@ from tests.support.command_line import CommandLine
 pytestmark = [pytest.mark.cluster, pytest.mark.ci]
 Kubectl = Callable[..., str]
 PRODUCE = f"""{SIGNED_IN}
+printf '%s\\n' security.protocol=SASL_SSL ssl.truststore.type=PEM ssl.truststore.location=/etc/kafka/auth/ca.crt |
+  cat /tmp/client.properties - >/tmp/tls.properties
+echo encrypted | /opt/kafka/bin/kafka-console-producer.sh --bootstrap-server "$1" \
+  --command-config /tmp/tls.properties --command-property acks=all --topic {TOPIC}
 echo inside | /opt/kafka/bin/kafka-console-producer.sh --bootstrap-server "$0" \
   --command-config /tmp/client.properties --command-property acks=all --topic {TOPIC}
 """
@@ -30,6 +34,7 @@ def test_a_client_reads_what_it_wrote_and_what_went_to_the_bindings_address(
     client.make_topic(copies=1)
     records = [f"record-{number}" for number in range(100)]
     assert client.write(records) == set(records)
-    servers = binding(kubectl, name, f"{name}-binding")["bootstrap-servers"]
-    kubectl("-n", name, "exec", f"{name}-0", "--", "bash", "-c", PRODUCE, servers)
-    assert client.read(len(records) + 1) == {*records, "inside"}
+    bound = binding(kubectl, name, f"{name}-binding")
+    servers = bound["bootstrap-servers"], bound["tls-bootstrap-servers"]
+    kubectl("-n", name, "exec", f"{name}-0", "--", "bash", "-c", PRODUCE, *servers)
+    assert client.read(len(records) + 2) == {*records, "inside", "encrypted"}

@@ -118,6 +118,17 @@ def test_only_one_of_a_moved_service_and_its_successor_runs(world, db, is_undone
     assert post(world, f"services/{new.pk}/resume/").json()["code"] == "service.second_primary"
 
 
+def test_a_moved_app_keeps_the_main_user_that_it_was_bound_by(world, west, db, app):
+    for version in {db.version, app.version}:
+        version.definition |= {"ownLogins": True, "users": {"access": {"write": {}}, "forBindings": True}}
+        version.values.setdefault("bindings", {})
+        version.save()
+    assert end(move(world, db, app)).state == "succeeded"
+    assert [request.values["bindings"] for request in west.requests if request.release == "app"] == [
+        app.values["bindings"]
+    ]
+
+
 def test_bound_services_follow_in_order_though_each_step_is_killed(world, west, db, app, monkeypatch):
     assert post(world, f"services/{db.pk}/move/", {"cluster": "west"}).json()["code"] == "move.not_possible"
     seen, append = set(), Run._append

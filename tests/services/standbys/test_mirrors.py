@@ -2,6 +2,7 @@
 
 import pytest
 
+from anywhere.lib.errors import UserFault
 from catalog.publishing.actions import publish_archive
 from services.backups.models import PendingRestore
 from services.core.models import Service
@@ -36,6 +37,21 @@ def test_the_source_must_be_reachable_and_the_standby_gets_its_address(world):
     install = actions.request_standby(source, world.owner, cluster=world.cluster, name="copy", namespace="copy")
     values = Service.objects.get(pk=install.subject_id).values
     assert (values["follow"], values["source"], PendingRestore.objects.exists()) == (True, "db.example.org", False)
+
+
+@pytest.mark.parametrize(
+    ("values", "words"),
+    [({"encrypted": True}, "after a change of encrypted"), ({"logins": {"app": {"slot": "b"}}}, "rotated passwords")],
+)
+def test_a_source_takes_no_change_that_its_mirror_could_not_follow(world, values, words):
+    pair = Pair(world)
+    world.version.definition["standby"]["mirror"] = {"fixed": ["encrypted"]}
+    world.version.save()
+    with pytest.raises(UserFault) as refusal:
+        world.change(pair.source, values=values)
+    assert words in refusal.value.detail
+    assert world.change(pair.source, values={"encrypted": False})
+    assert world.change(world.installed("alone"), values=values)
 
 
 @pytest.mark.parametrize(("step", "state"), [(1, "succeeded"), (0, "failed")])

@@ -139,6 +139,9 @@ export function RotateDialog({
           A new password is added, {apps.length > 0 && `${formatList(apps)} will restart with it, `}and then the former
           one ends. Every other client needs the new credentials, whose user name may differ too.
         </p>
+        {(user ? [user] : users.results).some(({ restarts_servers }) => restarts_servers) && (
+          <p>The servers restart in turn, twice. With a single server, clients have to wait meanwhile.</p>
+        )}
         {!user && <p>{users.after_leak}</p>}
         <Field
           label="Minutes for which both passwords work"

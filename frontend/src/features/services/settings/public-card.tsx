@@ -36,6 +36,7 @@ function PublicDialog({ access, onClose }: Props & { onClose: () => void }): Rea
         <p>
           It gets a load balancer, which your cloud may charge for, and TLS is required. The servers may restart once.
         </p>
+        {access.is_clear_text && <p>Clients that connect from outside without TLS lose their access.</p>}
         {access.requires_tls_inside && (
           <p>
             Clients inside the cluster then need TLS too. Most use it by themselves, but node-postgres does not. Running
