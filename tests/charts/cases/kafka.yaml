@@ -2,6 +2,7 @@
 # refused: values that are refused, and words of the refusal.
 # stops: words of what a server does before it stops, by workload. since: examples that need a later Kubernetes than the oldest.
 stops: {shop: before-stop.sh, shop-controller: sleep}
+optional: [logins, service, tls.required, tls.requiredInside, tls.hosts, tls.resources, tls.image]  # --reuse-values lacks them
 alike: [mirror]
 unprobed: [shop-mirror]  # it takes no connections, and has to run while its source is away
 fixed: {auth: {password: The-same-every-time, internalPassword: Also-the-same}, clusterId: MkU3OEVBNTcwNTJENDM2Qg}
@@ -34,4 +35,8 @@ refused:
   - {case: a user declared twice, values: {users: [{name: shop, topics: [a], may: [read]}, {name: shop, topics: [b], may: [read]}]}, words: "users names shop, which already exists"}
   - {case: a user with the name of the first one, values: {users: [{name: app, topics: [a], may: [read]}]}, words: "users names app, which already exists"}
   - {case: a user who may do something unknown, values: {users: [{name: shop, topics: [a], may: [own]}]}, words: /users/0/may/0}
-  - {case: encryption without a certificate, values: {tls: {enabled: true}}, words: tls.enabled needs tls.secret}
+  - {case: two users with one Secret, values: {users: [{name: a-b}, {name: a_b}]}, words: "users names a_b, which already exists"}
+  - {case: permissions without topics, values: {users: [{name: shop, may: [read]}]}, words: which needs topics}
+  - {case: permissions and a level, values: {users: [{name: shop, topics: [a], may: [write], access: read}]}, words: replaces access}
+  - {case: load balancers in clear text, values: {service: {type: LoadBalancer}}, words: Load balancers need tls.required}
+  - {case: TLS only inside, values: {tls: {enabled: true, requiredInside: true}}, words: tls.requiredInside needs tls.required}

@@ -36,6 +36,7 @@ function PublicDialog({ access, onClose }: Props & { onClose: () => void }): Rea
         <p>
           It gets a load balancer, which your cloud may charge for, and TLS is required. The servers may restart once.
         </p>
+        {access.is_clear_text && <p>Clients that connect from outside without TLS lose their access.</p>}
         {access.requires_tls_inside && (
           <p>
             Clients inside the cluster then need TLS too. Most use it by themselves, but node-postgres does not. Running
@@ -82,7 +83,7 @@ export function PublicCard({ access }: Props): ReactElement {
             <p className="dim">The Connect tab has the password and the certificate authority, ca.crt.</p>
           </>
         )}
-        {access.is_public && !access.is_clear_text && !access.uri && (
+        {access.allowed.length > 0 && !access.is_clear_text && !access.uri && (
           <p className="dim">Its certificate lacks the public address. Apply the addresses again to add it.</p>
         )}
         {mayChange && (
