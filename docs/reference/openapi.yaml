@@ -18854,6 +18854,13 @@ components:
       required:
       - id
       additionalProperties: false
+    CapabilityStateEnum:
+      enum:
+      - 'yes'
+      - partly
+      - 'no'
+      - not_needed
+      type: string
     CardMember:
       type: object
       description: One service of a stack, on its card.
@@ -25664,15 +25671,15 @@ components:
           type: string
         title:
           type: string
-        is_managed:
-          type: boolean
+        state:
+          $ref: '#/components/schemas/CapabilityStateEnum'
         detail:
           type: string
           description: What the package does, or why it does not.
       required:
       - detail
-      - is_managed
       - name
+      - state
       - title
     PackageCard:
       type: object

@@ -6082,6 +6082,8 @@ export interface components {
         CancelRowRequest: {
             id: string;
         };
+        /** @enum {string} */
+        CapabilityStateEnum: "yes" | "partly" | "no" | "not_needed";
         /** @description One service of a stack, on its card. */
         CardMember: {
             name: string;
@@ -8728,7 +8730,7 @@ export interface components {
         PackageCapability: {
             name: string;
             title: string;
-            is_managed: boolean;
+            state: components["schemas"]["CapabilityStateEnum"];
             /** @description What the package does, or why it does not. */
             detail: string;
         };
