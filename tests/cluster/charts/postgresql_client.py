@@ -1,6 +1,5 @@
 """A real PostgreSQL client outside the cluster: at a node port that leads to the primary, or at a pod's own address."""
 
-import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -11,6 +10,7 @@ import psycopg2.extensions
 from tests.cluster.charts.release import Release, eventually, internal
 from tests.cluster.node_ports import free_node_port
 from tests.support.build_sources import MIRROR
+from tests.support.bundled import copy_chart
 from tests.support.history import released_source
 
 PATRONI = {"image": {"tag": "3.13-slim-patroni" if MIRROR else "3.13-slim"}}  # with the wheels, or from PyPI
@@ -31,10 +31,9 @@ PATIENCE = {
 
 
 def chart_at(commit: str, folder: Path, name: str = "postgresql") -> Path:
-    """Return a chart as it was at a commit, with its library."""
+    """Return a chart as it was at a commit, with its libraries."""
     released_source(commit, folder, "helm-charts")
-    shutil.copytree(folder / "helm-charts/common", folder / "helm-charts" / name / "charts/common")
-    return folder / "helm-charts" / name
+    return copy_chart(name, folder / "with-libraries", folder / "helm-charts")
 
 
 def reachable(release: Release) -> dict:

@@ -1,4 +1,4 @@
-"""The first and the last released chart without TLS are upgraded to today's, with their data."""
+"""The first and the last released chart are upgraded to today's, with their data."""
 
 from dataclasses import replace
 
@@ -10,7 +10,7 @@ from tests.cluster.charts.postgresql_client import chart_at
 pytestmark = [pytest.mark.cluster, pytest.mark.release("cassandra"), pytest.mark.images("cassandra")]
 
 
-@pytest.mark.parametrize("commit", ["9e4c5da", "9e9de19f"])
+@pytest.mark.parametrize("commit", ["9e4c5da", "d2877d16"])
 def test_a_released_service_takes_tls_and_users(release, tmp_path, commit: str) -> None:
     ring = release(f"ring-{commit}", "cassandra")
     replace(ring, chart=chart_at(commit, tmp_path, "cassandra")).bring_up(CHEAP)
