@@ -2,6 +2,7 @@
 
 import time
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from itertools import chain
 
 import pytest
@@ -10,17 +11,19 @@ from kubernetes import client
 from tests.cluster.charts.kafka_client import free_ports, make_topic, voters
 from tests.cluster.charts.kafka_ledger import check, numbering, read_all, wait_until_whole
 from tests.cluster.charts.ledger import Ledger, found_again
+from tests.cluster.charts.postgresql_client import chart_at
 from tests.cluster.charts.release import Release, eventually
 
 pytestmark = [pytest.mark.cluster, pytest.mark.alone, pytest.mark.release("kafka")]
 
 
 @pytest.fixture(scope="module")
-def three(release: Callable[[str, str], Release]) -> Release:
-    """Return three nodes of the earlier series in the size of the small plan, with a topic of three replicas."""
+def three(release: Callable[[str, str], Release], tmp_path_factory) -> Release:
+    """Return three nodes of the released chart and the earlier series, with a topic of three replicas."""
     made = release("three", "kafka")
     made.external = {"replicas": 3, **free_ports(made)}
-    made.install({**made.external, "serverVersion": "4.2.1"}, pods=3)
+    released = replace(made, chart=chart_at("d2877d16", tmp_path_factory.mktemp("released"), "kafka"))
+    released.install({**made.external, "serverVersion": "4.2.1"}, pods=3)
     assert make_topic(made, "events") == 3
     return made
 
@@ -34,6 +37,7 @@ def ledger(three: Release) -> Iterator[Ledger]:
 
 def test_a_new_version_rolls_through_while_clients_write(three: Release, ledger: Ledger) -> None:
     with ledger.running():
+        three.external["tls"] = {"enabled": True}  # the client stays with clear text
         seconds = three.bring_up(three.external, seconds=900)
     check(three, ledger, "kafka, 3 nodes: rolling upgrade 4.2.1 to 4.3.2", seconds)
     assert all(pod.spec.containers[0].image.endswith("kafka:4.3.2") for pod in three.pods())
