@@ -61,7 +61,8 @@ def test_each_zone_is_a_rack_and_knows_all_roles(ring: Release) -> None:
                 row.keyspace_name: row.replication.get("dc1")
                 for row in admin.execute("SELECT keyspace_name, replication FROM system_schema.keyspaces")
             }
-        assert roles == {"admin": (True, True), "app": (False, True), "cassandra": (False, False)}
+        closed = ["cassandra", "anywhere.declared", *(f"anywhere.{level}.app" for level in ("read", "write", "owner"))]
+        assert roles == {"admin": (True, True), "app": (False, True)} | dict.fromkeys(closed, (False, False))
         assert copies["system_auth"] == copies["app"] == "3"
 
 
