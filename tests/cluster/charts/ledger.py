@@ -6,6 +6,7 @@ import json
 import os
 import threading
 import time
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import asdict, dataclass, field
@@ -68,7 +69,7 @@ class Ledger:
     acknowledged: list[int] = field(default_factory=list)
     failed: int = 0
     _told: list[float] = field(default_factory=list)
-    _last_error: str = ""
+    _errors: list[str] = field(default_factory=list)
     _over: threading.Event = field(default_factory=threading.Event)
 
     @contextmanager
@@ -97,8 +98,13 @@ class Ledger:
 
     def wait_for(self, more: int, seconds: float = 180) -> None:
         """Wait until this many more writes are acknowledged."""
-        goal = len(self.acknowledged) + more
-        wait_for(lambda: len(self.acknowledged) >= goal, lambda: f"more writes, after {self._last_error}", seconds)
+        before = len(self.acknowledged)
+
+        def progress() -> str:
+            errors = "".join(f"\n  {count} x {error}" for error, count in Counter(self._errors).items())
+            return f"{len(self.acknowledged) - before} acknowledged, errors:{errors or ' none'}\n{more} more writes"
+
+        wait_for(lambda: len(self.acknowledged) >= before + more, progress, seconds)
 
     def report(self, what: str, read: Iterable[int], seconds_to_healthy: float | None = None) -> Report:
         """Compare with the numbers read back and return the report, which is also printed."""
@@ -122,7 +128,7 @@ class Ledger:
                 self.write(number)
             except Exception as exc:  # each client library raises its own exceptions
                 self.failed += 1
-                self._last_error = f"{type(exc).__name__}: {exc}"
+                self._errors.append(f"{type(exc).__name__}: {exc}")
                 time.sleep(max(self.between, 0.2))
                 continue
             self.acknowledged.append(number)
