@@ -182,10 +182,10 @@ role:
 failover:
   - when: [{path: filer.replicas, equals: 3}, {path: master.replicas, equals: 3}, {path: replicas, above: 1}, {path: copies, equals: 2}, {path: volume.replicas, above: 2}]
     mode: automatic
-    summary: The other servers continue after about a minute, with every acknowledged object.
+    summary: The other servers continue after one to two minutes, with every acknowledged object.
   - when: [{path: filer.replicas, equals: 3}, {path: master.replicas, equals: 3}, {path: replicas, above: 1}, {path: copies, equals: 3}, {path: volume.replicas, above: 3}]
     mode: automatic
-    summary: The other servers continue after about a minute, with every acknowledged object.
+    summary: The other servers continue after one to two minutes, with every acknowledged object.
   - {when: {path: filer.replicas, equals: 3}, mode: none, summary: "Failover needs three masters, two S3 servers, at least two copies, and more volume servers than copies."}
   - {when: {path: filer.replicas, equals: 1}, mode: none, summary: "There is one filer: while it is down, nothing can be read or written. With filer.replicas 3, the others continue."}
   - {mode: none, summary: "One server: while it is down, nothing can be read or written."}
@@ -316,4 +316,4 @@ snippets:
         - {name: objects, secret: {secretName: "{service}-binding"}}
 notes: >-
   Clients must use path-style addressing (http://host/bucket/key). The plans Standard and Large need three machines to survive the
-  loss of one. Requests fail or wait for about a minute then, so let clients retry.
+  loss of one. Requests fail or wait for one to two minutes then, so let clients retry.

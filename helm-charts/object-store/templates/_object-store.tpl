@@ -94,7 +94,7 @@ disk could hold if all were full; a nearly full disk stops accepting writes anyw
 {{/*
 The pod of a component. Takes a component with "command" (arguments of weed), "ports" (name: number, the first probed), "probe", the port's name,
 "health", a path that returns 200 when the server can work, "identities" (true: it reads the S3 identities), "volume", the name of its claim,
-"etcd" (true: a filer with an etcd member).
+"etcd" (true: a filer with an etcd member), "starter", a script that runs the command.
 */}}
 {{- define "objectStore.pod" -}}
 {{- $root := .context -}}
@@ -120,9 +120,9 @@ spec:
       {{- include "common.containerImage" (dict "context" $root) | nindent 6 }}
       {{- include "common.containerSecurity" $root | nindent 6 }}
       command:
-        {{- if .etcd }}
+        {{- with .starter }}
         - sh
-        - /etc/anywhere/filer.sh
+        - /etc/anywhere/{{ . }}
         {{- end }}
         - weed
         - -logtostderr=true

@@ -1,6 +1,6 @@
 {{/*
 The probes of a server; takes what objectStore.pod takes. A filer that waits for the first one refuses connections but counts as ready,
-since the rollout from one filer to three replaces the first only then. That one has a day to copy its metadata.
+since the rollout from one filer to three replaces the first only then. That one has a day to copy its metadata, and new S3 servers wait for it.
 */}}
 {{- define "objectStore.probes" -}}
 {{- $alive := printf "tcpSocket: {port: %s}" .probe -}}
@@ -16,7 +16,7 @@ startupProbe:
   {{ $alive }}
   periodSeconds: 2
   timeoutSeconds: 5
-  failureThreshold: {{ if .etcd }}43200{{ else }}900{{ end }}
+  failureThreshold: {{ if .starter }}43200{{ else }}900{{ end }}
 readinessProbe:
   {{ $ready }}
   periodSeconds: 5

@@ -67,13 +67,16 @@
 ---
 {{ include "objectStore.statefulSet" (dict
   "context" . "component" "filer" "values" (dict "resources" .Values.filer.resources "persistence" .Values.persistence) "replicas" .Values.filer.replicas
-  "etcd" $etcd "settle" (ternary 10 0 $etcd)
+  "etcd" $etcd "starter" (ternary "filer.sh" "" $etcd) "settle" (ternary 10 0 $etcd)
   "command" (include "objectStore.filerCommand" .) "volume" "names" "env" (include "objectStore.shell" .) "scripts" true
   "ports" (dict "filer" 8888 "filer-grpc" 18888) "probe" "filer" "health" "/healthz" "inner" (concat (list "filer" "filer-grpc") (ternary (list 2379 2380) list $etcd))
 ) }}
 ---
 {{- $gateway := dict "context" . "component" "server" "command" (include "objectStore.gatewayCommand" .) "identities" true "drain" true
   "ports" (dict "s3" 8333 "s3-grpc" 18333) "probe" "s3" "health" "/healthz" }}
+{{- if $etcd }}
+{{- $gateway = merge $gateway (dict "starter" "s3.sh" "scripts" true "env" (include "objectStore.shell" .)) }}
+{{- end }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -82,6 +85,10 @@ spec:
   replicas: {{ .Values.replicas }}
   strategy: {rollingUpdate: {maxUnavailable: 0, maxSurge: 1}}
   minReadySeconds: 5
+  {{- if $etcd }}
+  # As long as the startup probe waits.
+  progressDeadlineSeconds: 86400
+  {{- end }}
   selector:
     matchLabels:
       {{- include "common.selector" $gateway | nindent 6 }}

@@ -70,11 +70,14 @@ def test_every_object_is_read_and_more_are_written_while_a_node_has_no_power(
 ) -> None:
     node, *others = (pod.spec.node_name for pod in objects.pods("filer"))
     prefix = f"without-{node}"
+    survivors = [pod.status.pod_ip for pod in objects.staying() if pod.spec.node_name != node]
     ledger = Ledger(writer(objects, prefix), between=0.1, keyed=True)
     try:
         with ledger.running():
             power("off", node)
             ledger.wait_for(100, 150)
+        for survivor in survivors:  # the ledger needs only one that works, which may be a replacement
+            store(f"{survivor}:8333", objects.binding(), 3).put_object(Bucket="data", Key=survivor, Body=b"written")
         address = f"{objects.machine(others[0])}:{objects.external['service']['nodePort']}"
         found = numbers(store(address, objects.binding(), 8), "data", prefix)
     finally:
