@@ -11,6 +11,7 @@ links:
   - {title: Image, url: "https://hub.docker.com/r/apache/kafka"}
 maintainer: Anywhere
 unmanaged:
+  rotation: With the mechanism PLAIN, that of the main user restarts the brokers. The password between the brokers stays.
   rebuild: Not built yet for Standard and Large, whose controllers are dedicated. Three brokers that are their own controllers can be rebuilt.
   growth: Small can scale to three brokers, but cannot change to a plan with dedicated controllers yet.
   upkeep: Not built yet. Once you will not roll an upgrade back, raise the metadata version with kafka-features.sh.
