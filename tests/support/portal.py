@@ -131,7 +131,7 @@ class Portal:
         """Return an API token of the administrator."""
         login = {"email": EMAIL, "password": PASSWORD}
         answer = httpx.post(f"{self.address}/api/v1/auth/tokens/", json=login, timeout=PATIENCE)
-        assert answer.status_code == 201, answer.text
+        assert answer.status_code == 201, f"{answer.text}\n{self.output}"
         token: str = answer.json()["token"]
         return token
 

@@ -1,4 +1,5 @@
 #!/bin/bash
+# shellcheck disable=SC2153  # the pod sets the variables in capitals
 # Operations on a running node: ring.sh role | grow NODES | leave NODES | room POD | covered | repair | snapshot | restore
 set -euo pipefail
 data=/var/lib/cassandra
@@ -88,8 +89,8 @@ case $1 in
     tag=$(nodetool listsnapshots | awk '$1 ~ /^anywhere-/ {print $1}' | sort -u | tail -1)
     if [ -z "$tag" ]; then say "$HOSTNAME has no snapshot."; exit 1; fi
     keyspaces=$(python3 /settings/client.py keyspaces | cut -f1)
-    for folder in $data/data/*/*/snapshots/"$tag"; do
-      table=${folder%/snapshots/*} keyspace=${folder#$data/data/}
+    for folder in "$data"/data/*/*/snapshots/"$tag"; do
+      table=${folder%/snapshots/*} keyspace=${folder#"$data"/data/}
       keyspace=${keyspace%%/*} table=${table##*/}
       grep -qxF "$keyspace" <<<"$keyspaces" || continue # of the system, or deleted since
       compgen -G "$folder/*-Data.db" >/dev/null || continue

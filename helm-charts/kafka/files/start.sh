@@ -1,4 +1,5 @@
 #!/bin/bash
+# shellcheck disable=SC2153  # the pod sets the variables in capitals
 # Writes this node's configuration, formats its storage at the first start, then runs the server until it exits.
 #
 # The controller quorum is dynamic. Controller 0 of a new cluster bootstraps it alone; every other controller, and any that lost its
@@ -138,12 +139,13 @@ fi
 
 # A controlled shutdown transfers partition leadership, which needs the controllers; afterwards the internal port closes. If all
 # controllers have stopped, as in an uninstall, the node would wait for them until the termination grace period ends.
+# shellcheck disable=SC2317  # a trap calls it
 leave() {
   local since=$SECONDS
   left=yes
   kill -TERM "$server" 2>/dev/null || true
   while kill -0 "$server" 2>/dev/null; do
-    if [ "$ROLE" = controller ] || ! (>/dev/tcp/localhost/9094) 2>/dev/null || ! ended; then since=$SECONDS; fi
+    if [ "$ROLE" = controller ] || ! (true >/dev/tcp/localhost/9094) 2>/dev/null || ! ended; then since=$SECONDS; fi
     if [ $((SECONDS - since)) -ge 30 ]; then
       say "all controllers have stopped: stopping the server without a controlled shutdown; it runs log recovery at the next start"
       kill -KILL "$server" 2>/dev/null || true

@@ -1,3 +1,4 @@
+#!/bin/sh
 # s3.sh COMMAND…: starts an S3 server once two of the three filers work. SeaweedFS 4.48 replaces its list of filers with those that
 # run at its start, and asks again only every five minutes: a server that found one filer would fail with that filer's node.
 set -eu
