@@ -32105,6 +32105,7 @@ components:
       - sample
       - verify
       - storage
+      - upkeep
       - none
       type: string
     SuggestedProject:

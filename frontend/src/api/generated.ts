@@ -11367,7 +11367,7 @@ export interface components {
             name: string;
         };
         /** @enum {string} */
-        SubjectTypeEnum: "service" | "cluster" | "stack" | "environment" | "volume" | "repository" | "backups" | "copies" | "standby" | "import" | "access" | "share" | "move" | "runs" | "model" | "set" | "sample" | "verify" | "storage" | "none";
+        SubjectTypeEnum: "service" | "cluster" | "stack" | "environment" | "volume" | "repository" | "backups" | "copies" | "standby" | "import" | "access" | "share" | "move" | "runs" | "model" | "set" | "sample" | "verify" | "storage" | "upkeep" | "none";
         /** @description Services without a project that their bindings join. Create it with this name, cluster and namespace. */
         SuggestedProject: {
             name: string;

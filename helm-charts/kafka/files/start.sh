@@ -88,6 +88,7 @@ others() {
 }
 
 # Whether all have stopped: they refuse connections, or their names no longer resolve. A silent one may still be running.
+# shellcheck disable=SC2317  # only leave calls it
 ended() {
   case $(answers) in '' | *there* | *silent*) return 1 ;; esac
 }

@@ -38,6 +38,7 @@ class SubjectOut(Out):
             "sample",
             "verify",
             "storage",
+            "upkeep",
             "none",
         ]
     )

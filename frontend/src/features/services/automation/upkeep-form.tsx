@@ -11,7 +11,7 @@ function Fields(props: FieldsProps): ReactElement {
   const procedure = proceduresOf(options).find(({ name }) => name === spec.procedure)
   const changes: Record<string, Values> = {
     default: { enabled: true, cron: null, time_zone: 'UTC' },
-    custom: { enabled: true, cron: spec.cron ?? procedure?.cron },
+    custom: { enabled: true, cron: spec.cron ?? procedure?.cron ?? null },
     off: { enabled: false },
   }
   const whileOn = spec.cron === null ? 'default' : 'custom'
@@ -42,6 +42,11 @@ export const upkeepForm: PolicyForm = {
   purpose: 'Runs the package’s regular maintenance.',
   add: 'Add upkeep',
   isPermanent: true,
-  initial: (_, options) => ({ procedure: proceduresOf(options)[0]?.name, enabled: true, cron: null, time_zone: 'UTC' }),
+  initial: (_, options) => ({
+    procedure: proceduresOf(options)[0]?.name ?? '',
+    enabled: true,
+    cron: null,
+    time_zone: 'UTC',
+  }),
   Fields,
 }
