@@ -181,7 +181,7 @@ class RoleReconciler:
                     self.execute(f"DELETE FROM system_auth.role_permissions WHERE {where}")
 
     def _share_permissions(self, user: DeclaredUser) -> None:
-        """Give a user the permissions of its second login, such as those on a keyspace that this has created."""
+        """Grant a user the permissions of its second login, such as those on keyspaces that the login created."""
         if user.logins[1] not in self.registered:
             return
         own, role = self._permissions(user.name), literal(user.name)
