@@ -19,6 +19,7 @@ from tests.cluster.charts.ledger import Ledger
 from tests.cluster.charts.release import SLOW, Release
 from tests.cluster.charts.sizes import LESS
 from tests.cluster.path.told import Told, telling_portal
+from tests.support.bundled import CHARTS
 from tests.support.power import off
 from tests.support.waiting import wait_for
 
@@ -74,7 +75,7 @@ class Watched:
 def test_downtime_is_what_a_client_sees(kubeconfig: str, name: str, tmp_path: Path) -> None:
     api = client.CoreV1Api(config.new_client_from_config(kubeconfig))
     services = [
-        Watched(package, Release(package, name, Path("helm-charts", package), "", "kubectl", api, tmp_path))
+        Watched(package, Release(package, name, CHARTS / package, "", "kubectl", api, tmp_path))
         for package in CLIENTS
     ]
     with telling_portal(kubeconfig, tmp_path) as told, ExitStack() as clients:
