@@ -23,11 +23,14 @@ logger = logging.getLogger(__name__)
 def assess(
     cluster: Cluster, kubernetes: KubernetesGateway, facts: Facts, rule: Callable[[Facts], list[Finding]]
 ) -> list[Finding]:
-    """Return the rule's findings; if any of them depends on a stale inventory, refresh it and run the rule again."""
+    """Return the rule's findings; if any of them depends on a stale inventory, refresh it and run the rule again.
+
+    For an error, every stored inventory is stale: a script creates a storage class and installs in the same second.
+    """
     found = rule(facts)
-    if all(finding.code not in BY_INVENTORY for finding in found):
-        return found
-    if cluster.inventory_at is not None and timezone.now() - cluster.inventory_at < FRESH:
+    levels = {finding.level for finding in found if finding.code in BY_INVENTORY}
+    is_fresh = cluster.inventory_at is not None and timezone.now() - cluster.inventory_at < FRESH
+    if not levels or (is_fresh and "error" not in levels):
         return found
     try:
         document = inventory.read(kubernetes, cluster.namespace)
