@@ -28,7 +28,8 @@ def second_kubeconfig() -> str:
 def stop_second(kubectl: Kubectl) -> None:
     """Delete what the tests have put on the cluster, with its volumes, and stop it."""
     try:
-        made = ("namespaces", "-l", "app.kubernetes.io/managed-by=anywhere")
+        # The portal's account stays, since the next module uses the same registration.
+        made = ("namespaces", "-l", "app.kubernetes.io/managed-by=anywhere,app.kubernetes.io/name!=anywhere")
         kubectl("--kubeconfig", second_kubeconfig(), "delete", *made, "--timeout=60s", check=False)
     finally:
         _tool("down")
