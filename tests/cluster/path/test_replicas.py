@@ -82,7 +82,7 @@ def test_one_of_two_portals_is_killed_and_nothing_is_lost(
     aw: CommandLine, replicas: tuple[Portal, Portal], name: str
 ) -> None:
     first, second = replicas
-    assert (arrivals(first), arrivals(second)) == (1, 0)
+    assert (arrivals(first), arrivals(second)) == (2, 0), "both pods of the agent are at the first portal"
     before, during = f"{name}-a", f"{name}-b"
     aw.json("install", "valkey", before, "--cluster", "shared", "--namespace", name, "--wait")
     assert "Ready to accept connections" in aw.run("logs", before)
