@@ -13,6 +13,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Mapping, Sequence
+from functools import cache
 from multiprocessing import forkserver
 from unittest.mock import patch
 
@@ -22,6 +23,7 @@ Done = subprocess.CompletedProcess[str]
 processes = multiprocessing.get_context("forkserver")
 
 
+@cache  # once: the patch empties os.environ for a moment, which other threads would see
 def _start_server() -> None:
     """Start the process to fork from, which finds the command by PYTHONPATH alone."""
     processes.set_forkserver_preload(["anywhere.cli.__main__", "anywhere.cli.reference"])
