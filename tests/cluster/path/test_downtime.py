@@ -75,8 +75,7 @@ class Watched:
 def test_downtime_is_what_a_client_sees(kubeconfig: str, name: str, tmp_path: Path) -> None:
     api = client.CoreV1Api(config.new_client_from_config(kubeconfig))
     services = [
-        Watched(package, Release(package, name, CHARTS / package, "", "kubectl", api, tmp_path))
-        for package in CLIENTS
+        Watched(package, Release(package, name, CHARTS / package, "", "kubectl", api, tmp_path)) for package in CLIENTS
     ]
     with telling_portal(kubeconfig, tmp_path) as told, ExitStack() as clients:
         _install(told, services)
