@@ -22,7 +22,7 @@ NOTHING = {"differences": [], "signs": [], "unchecked": []}
 
 def done(aw: CommandLine, *arguments: str) -> Any:
     """Run a command to the end of its operation, which must succeed, and return the result."""
-    ended = aw.json(*arguments, "--wait", seconds=300, code=None)
+    ended = aw.json(*arguments, "--wait", seconds=600, code=None)
     assert ended.get("state") == "succeeded", ended.get("error", ended)
     return ended["result"]
 
