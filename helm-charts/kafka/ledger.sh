@@ -19,8 +19,9 @@ write) # The keys spread the records over all partitions. They are printed in or
     awk '/producer_send_error/ {print >"/dev/stderr"; exit 1}
       /producer_send_success/ {sub(/.*"value":"[0-9]*\./, ""); sub(/".*/, ""); sent[$0]; while ((n + 0) in sent) print ENVIRON["FIRST"] + n++; fflush()}'
   ;;
-read)
-  /opt/kafka/bin/kafka-console-consumer.sh $client --from-beginning --timeout-ms 10000 >/tmp/records &&
-    awk -F. '{print $1 + $2} END {exit !NR}' /tmp/records
+read) # It ends after ten seconds without a record. While another client writes, as in a rotation, only the time limit ends it.
+  timeout 40 /opt/kafka/bin/kafka-console-consumer.sh $client --from-beginning --timeout-ms 10000 >/tmp/records
+  case $? in 0 | 124 | 143) ;; *) exit 1 ;; esac  # at the limit, GNU's timeout returns 124 and that of BusyBox 143
+  awk -F. '/^[0-9]+\.[0-9]+$/ {print $1 + $2; found = 1} END {exit !found}' /tmp/records
   ;;
 esac
