@@ -172,6 +172,11 @@ def test_taken_names_are_refused(world, pair):
 
 def with_requests(world: World, cores: str) -> None:
     """Make each pod request this many of the cluster's eight cores."""
+    room, ready = {"cpu": "8", "memory": "32Gi", "pods": "100"}, {"type": "Ready", "status": "True"}
+    status = {"allocatable": room, "conditions": [ready]}
+    world.cell.put({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1"}, "status": status})
+    default = {"name": "standard", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}
+    world.cell.put({"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": default})
     plain = world.cell.render
 
     def render(request):

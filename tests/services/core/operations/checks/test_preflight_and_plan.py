@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import random
-from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -323,7 +322,7 @@ def test_an_install_that_does_not_fit_applies_nothing_and_says_why(world):
 
 def test_a_storage_class_made_a_moment_ago_counts(world):
     world.cluster.inventory = {**world.cluster.inventory, "storage_classes": []}
-    world.cluster.inventory_at = timezone.now() - timedelta(minutes=1)
+    world.cluster.inventory_at = timezone.now()
     world.cluster.save()
     world.cell.objects["storage.k8s.io/v1", "StorageClass", "", "quick"] = {
         "apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "provisioner": "disks", "metadata": {
