@@ -30,11 +30,12 @@ from tests.support.power import turn
 pytestmark = [pytest.mark.cluster, pytest.mark.release("conformance"), pytest.mark.alone]
 CHARTS = ROOT / "helm-charts"
 AREAS = {
-    "cassandra": "conformance-java",
-    "kafka": "conformance-java",
+    "cassandra": "cassandra-conformance",
+    "kafka": "kafka-conformance",
     "object-store": "object-store",
     "postgresql": "postgresql",
 }
+LAST_RELEASE = "d2877d16"
 IS_SHORT = bool(os.environ.get("SHORT"))
 ALWAYS_CHECKED = ("install", "backup", "restore", "pod", "all", "node", *([] if IS_SHORT else ["alert"]))
 
@@ -85,14 +86,15 @@ def run_suite(aw, kubectl, package, *options):
 
 
 def publish_previous(api, engine: str, folder: Path) -> bool:
-    """Publish the chart as it was before its version was last raised; return whether there was such a time."""
+    """Publish the last release's chart, or the one before if that is this version; return whether there is one."""
 
     def git(*arguments: str) -> bytes:
         return subprocess.run(["git", *arguments], cwd=ROOT, capture_output=True, check=True).stdout
 
     file = f"helm-charts/{engine}/Chart.yaml"
     now = yaml.safe_load((ROOT / file).read_text())["version"]
-    for commit in ["HEAD", *(f"{one}^" for one in git("log", "--format=%H", "--", file).decode().split())]:
+    changes = git("log", "--format=%H", LAST_RELEASE, "--", file).decode().split()
+    for commit in [LAST_RELEASE, *(f"{one}^" for one in changes)]:
         if git("ls-tree", commit, file) and yaml.safe_load(git("show", f"{commit}:{file}"))["version"] != now:
             subprocess.run(["tar", "-xC", folder], input=git("archive", commit, "helm-charts"), check=True)
             body = {"archive": base64.b64encode(bundled.pack_folder(folder / "helm-charts" / engine)).decode()}
