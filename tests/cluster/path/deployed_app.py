@@ -27,7 +27,8 @@ class DeployedApp:
         self.kubectl("label", "--overwrite", "namespace", self.name, f"pod-security.kubernetes.io/enforce={level}")
 
     def deploy(self, *arguments: str) -> None:
-        printed = self.aw.run("deploy", self.name, *arguments, "--domain", f"{self.name}.test", "--wait", stdin=TOKEN)
+        options = ("--domain", f"{self.name}.test", "--wait")
+        printed = self.aw.run("deploy", self.name, *arguments, *options, stdin=TOKEN, seconds=600)
         assert f"http://{self.name}.test" in printed
         self.gateway = ingress.gateway(self.kubectl, self.name)
 

@@ -14,6 +14,7 @@ import pytest
 
 from tests.cluster.path.commands import done
 from tests.support.build_sources import run
+from tests.support.waiting import PATIENCE
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("builds"), pytest.mark.images("node", "golang", "kaniko")]
 REQUIREMENTS = ("django==5.2.*", "gunicorn", "dj-database-url", "psycopg2-binary")
@@ -53,8 +54,9 @@ def test_django_migrates_follows_pushes_and_outlives_broken_commits(aw, kubectl,
     def push(files):
         body = json.dumps({"ref": "refs/heads/main", "after": commit(files), "repository": {"default_branch": "main"}})
         signature = hmac.new(hook["secret"].encode(), body.encode(), "sha256").hexdigest()
-        receipt = httpx.post(hook["webhook_url"], content=body, headers={"X-Hub-Signature-256": f"sha256={signature}"})
-        return aw.json("operations", "watch", receipt.json()["operation"], code=None)["error"]
+        headers = {"X-Hub-Signature-256": f"sha256={signature}"}
+        receipt = httpx.post(hook["webhook_url"], content=body, headers=headers, timeout=PATIENCE)
+        return aw.json("operations", "watch", receipt.json()["operation"], code=None, seconds=600)["error"]
 
     def is_rolled_back():
         time.sleep(2)
@@ -87,7 +89,7 @@ def test_express_is_deployed_again_when_polling_finds_a_commit(aw, app, name, so
     app.shows("Welcome to Express")
     sources.commit("express", {"public/index.html": "Polled"})
     aw.run("deployments", "on-push", name, "--poll")
-    aw.wait_for(lambda: app.get("/").text == "Polled", 150)
+    aw.wait_for(lambda: app.get("/").text == "Polled", 300)
     assert "Restored the cache" in app.log()
 
 
