@@ -50,7 +50,7 @@ def save_keras(models: Release, index: str) -> None:
 
 def serve(models: Release, *more: dict, **values: object) -> Client:
     """Serve the table with all weight, and these versions; return a client once only the new router is left."""
-    models.bring_up({**SMALL, "models": [entry("table", 100), *more], **values}, seconds=240)
+    models.bring_up({**SMALL, "models": [entry("table", 100), *more], **values})
     eventually(lambda: len(models.pods()) == 1, "the former router is gone", 60)
     return Client(model_client.address(models))
 
