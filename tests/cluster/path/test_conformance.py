@@ -34,6 +34,7 @@ AREAS = {
     "kafka": "kafka-conformance",
     "object-store": "object-store",
     "postgresql": "postgresql",
+    "valkey": "valkey",
 }
 LAST_RELEASE = "d2877d16"
 IS_SHORT = bool(os.environ.get("SHORT"))
