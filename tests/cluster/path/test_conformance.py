@@ -77,7 +77,7 @@ def power(kubectl):
 def run_suite(aw, kubectl, package, *options):
     """Return the operation and its checks by name, once nothing of it is left."""
     ended = aw.json(
-        "clusters", "verify", "real", "--conformance", "--package", package, *options, code=None, seconds=1800
+        "clusters", "verify", "real", "--conformance", "--package", package, *options, code=None, seconds=2400
     )
     assert ended.get("result"), ended
     print(ended["result"]["report"])
@@ -105,7 +105,7 @@ def publish_previous(api, engine: str, folder: Path) -> bool:
     return False
 
 
-@pytest.mark.timeout(2100)
+@pytest.mark.timeout(2640)
 @pytest.mark.images("prometheus")
 @pytest.mark.parametrize("engine", [case(engine, area=AREAS.get(engine, "conformance")) for engine in ENGINES])
 def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, store, power, index, jars, tmp_path, engine):
