@@ -32,7 +32,10 @@ topics() {
   kafka topics --describe --exclude-internal |
     sed -nE '/^Topic: __anywhere_probe\t/d; s/^Topic: ([^\t]+)\t.*PartitionCount: ([0-9]+)\tReplicationFactor: ([0-9]+).*/\1\t\2\t\3/p'
 }
-users() { kafka configs --describe --entity-type users | sed -nE "s/^SCRAM credential configs for user-principal '(.*)' are .*/\1/p"; }
+users() {  # without those that declare.sh has locked
+  kafka configs --describe --entity-type users |
+    sed -nE "/ are SCRAM-SHA-512=iterations=8193$/d; s/^SCRAM credential configs for user-principal '(.*)' are .*/\1/p"
+}
 
 if [ "$1" = export ]; then
   echo "# Kafka without its records"  # a cluster without topics has a backup too

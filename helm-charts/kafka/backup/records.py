@@ -45,6 +45,7 @@ ACCEPTING = {
 RECORD_OVERHEAD, HEADER_OVERHEAD = 32, 10  # bytes in Kafka's log, rounded up
 GRACE_MS = 3_600_000  # no restored record expires sooner
 TRANSACTION_SECONDS = 10  # for those that are open when a backup begins
+LOCKED = 8193  # the iterations of a password that nobody knows: see declare.sh
 DECLARED = "User:anywhere.declared"  # its ACLs list what declare.sh has made
 INTERNAL = ("__consumer_offsets", "__transaction_state", "__share_group_state", "__anywhere_probe")
 FENCED = (("TOPIC", "WRITE"), ("GROUP", "READ"))
@@ -157,7 +158,8 @@ class Brokers:
 
     def users(self) -> list[str]:
         """Return the users that have a password."""
-        return sorted(self.admin.describe_user_scram_credentials().result())
+        users = self.admin.describe_user_scram_credentials().result().values()
+        return sorted(one.user for one in users if {info.iterations for info in one.scram_credential_infos} != {LOCKED})
 
     def acls(self) -> list[Any]:
         """Return all ACLs."""

@@ -161,12 +161,25 @@ done < <(declarations closed)
 
 users=
 [ -z "$(declarations user; declarations copy; declarations closed; obsolete user)" ] || users=$(kafka configs --describe --entity-type users)
-has_password() { grep -q "user-principal '${1//./[.]}' are .*SCRAM-SHA-512" <<<"$users"; }
+
+# A login is locked, not deleted: a broker that replays a deletion at its start can lose the passwords of all users (ScramDelta in
+# Kafka 4.3). It gets a random password with this number of iterations, by which backups and standbys leave it out.
+locked=8193
+has_password() { grep "user-principal '${1//./[.]}' are .*SCRAM-SHA-512" <<<"$users" | grep -qv "SCRAM-SHA-512=iterations=$locked"; }
+
+# set_password LOGIN ITERATIONS PASSWORD: reads it from a file to keep it off the command line, and redacts it from the output.
+set_password() {
+  printf 'SCRAM-SHA-512=iterations=%s,password=%s\n' "$2" "$3" >/tmp/run/user.properties
+  kafka configs --alter --entity-type users --entity-name "$1" --add-config-file /tmp/run/user.properties 2>&1 >/dev/null |
+    sed 's/password=.*/password=…/' >&2
+  rm /tmp/run/user.properties
+}
 
 for name in $({ obsolete user; declarations closed | cut -d ' ' -f 1; } | sort -u); do
   has_password "$name" || continue
-  say "user $name is removed"
-  kafka configs --alter --entity-type users --entity-name "$name" --delete-config SCRAM-SHA-512 >/dev/null
+  say "user $name is locked"
+  secret=$(head -c 32 /dev/urandom | sha256sum | cut -c 1-64)
+  set_password "$name" $locked "$secret"
 done
 
 # Prints the quotas that a login has, as NAME=VALUE.
@@ -192,11 +205,7 @@ for name in $(declarations user); do
   say "user $name"
   secret=$(password "$name")
   inventory "$(grep "^password/${name//./[.]}/" /tmp/run/obsolete)" --remove --force  # first, or a rollback after a failure would skip this login
-  # Read from a file to keep the password off the command line; it is also redacted from the command's output.
-  printf 'SCRAM-SHA-512=iterations=8192,password=%s\n' "$secret" >/tmp/run/user.properties
-  kafka configs --alter --entity-type users --entity-name "$name" --add-config-file /tmp/run/user.properties 2>&1 >/dev/null |
-    sed 's/password=.*/password=…/' >&2
-  rm /tmp/run/user.properties
+  set_password "$name" 8192 "$secret"
 done
 
 # A topic that is no longer declared keeps its settings: the default retention might delete its records.

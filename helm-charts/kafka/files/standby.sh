@@ -18,7 +18,8 @@ case ${1:-} in
     kept=$(while read -r name password; do
       [ "$password" = "$(cat "/etc/kafka/auth/user-$name" 2>/dev/null)" ] || echo "user $name"
     done </etc/kafka/auth/logins)
-    kafka configs --describe --entity-type users | sed -nE "s/^SCRAM credential configs for user-principal '(.*)' are .*/user \1/p" |
+    kafka configs --describe --entity-type users |  # without those that declare.sh has locked
+      sed -nE "/ are SCRAM-SHA-512=iterations=8193$/d; s/^SCRAM credential configs for user-principal '(.*)' are .*/user \1/p" |
       { grep -vxF "$kept" || true; } ;;
 
   # The mirror asks the source itself how far it is.

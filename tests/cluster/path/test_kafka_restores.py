@@ -146,7 +146,8 @@ def assert_revoked(kafka, shop, connected):
     """Check what AFTER leaves; `connected` is a producer of the removed user from before the change."""
     admin = AdminClient(kafka)
     assert write(Producer(shop)) == write(connected) == KafkaError.TOPIC_AUTHORIZATION_FAILED
-    assert sorted(admin.describe_user_scram_credentials().result(60)) == ["eve", "shop.b"]
+    # No password is deleted: a broker that replays that can lose the others.
+    assert set(admin.describe_user_scram_credentials().result(60)) == {"eve", "gone", "gone.b", "shop", "shop.b"}
     assert AdminClient(shop).list_topics("orders", 60).topics["orders"].error is None
     assert write(Producer(shop), "history") is None
     assert write(Producer(as_user(kafka, "eve", "made-by-hand")), "history") is None
@@ -219,4 +220,5 @@ def test_a_restore_keeps_all_records_and_a_change_revokes_access(aw, kubectl, na
     assert write(connected) is None
     done(aw, "services", "change", name, *file(AFTER))
     assert_revoked(kafka, shop, connected)
+    assert is_refused(gone)
     assert_only_changed_retention_is_lowered(kafka)
