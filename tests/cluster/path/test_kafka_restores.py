@@ -147,7 +147,9 @@ def assert_revoked(kafka, shop, connected):
     admin = AdminClient(kafka)
     assert write(Producer(shop)) == write(connected) == KafkaError.TOPIC_AUTHORIZATION_FAILED
     # No password is deleted: a broker that replays that can lose the others.
-    assert set(admin.describe_user_scram_credentials().result(60)) == {"eve", "gone", "gone.b", "shop", "shop.b"}
+    users = admin.describe_user_scram_credentials().result(60).values()
+    iterations = {one.user: one.scram_credential_infos[0].iterations for one in users}
+    assert iterations == {"eve": 4096, "shop.b": 8192} | dict.fromkeys(("gone", "gone.b", "shop"), 8193)
     assert AdminClient(shop).list_topics("orders", 60).topics["orders"].error is None
     assert write(Producer(shop), "history") is None
     assert write(Producer(as_user(kafka, "eve", "made-by-hand")), "history") is None
