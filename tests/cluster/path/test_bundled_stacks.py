@@ -15,7 +15,7 @@ import pytest
 import yaml
 from kubernetes import client, config
 from playwright.sync_api import Page
-from pyarrow import parquet
+from pyarrow import input_stream, parquet
 
 from tests.charts.chart import ROOT, find_helm
 from tests.cluster.charts import s3_client
@@ -137,13 +137,14 @@ def copy_with_spark_connect(spark: Release) -> None:
 
 def assert_no_bound_secret_is_shown(kubectl: Kubectl, spark: Release, event_logs: list[bytes]) -> None:
     """Assert that no credential of a member is in Spark's configuration, UI, event logs or command lines."""
+    events = (input_stream(io.BytesIO(file), compression="zstd").read() for file in event_logs)
     shown = {
         "configuration": str(spark.api.read_namespaced_config_map(spark.name, spark.namespace).data),
         "UI": spark.numbers("connect", 4040, "/environment/"),
-        "event logs": b"".join(event_logs).decode(errors="replace"),
+        "event logs": b"".join(events).decode(errors="replace"),
         **{component: command_lines(spark, component) for component in ("master", "worker", "connect", "history")},
     }
-    assert "spark.hadoop.fs.s3a.secret.key" in shown["UI"]
+    assert all("spark.hadoop.fs.s3a.secret.key" in shown[place] for place in ("UI", "event logs"))
     for member, key in (("kafka", "password"), ("cassandra", "password"), ("object-store", "secret-access-key")):
         secret = binding(kubectl, spark.namespace, f"{spark.namespace}-{member}")[key]
         assert not [place for place, text in shown.items() if secret in text], member
@@ -212,7 +213,8 @@ def test_a_job_and_spark_connect_take_records_from_kafka_to_cassandra_and_the_ob
     with forward(name, f"{name}-object-store", 8333) as port:
         for folder in ("jobs/", "numbers/"):
             assert ids_in(stored_files(stored, port, folder, ".parquet")) == list(range(RECORDS))
-        assert_no_bound_secret_is_shown(kubectl, spark, stored_files(stored, port, f"spark-events/{spark.name}/"))
+        event_logs = stored_files(stored, port, f"spark-events/{spark.name}/", ".zstd")
+        assert_no_bound_secret_is_shown(kubectl, spark, event_logs)
     shown = query(kubectl, name, f"{name}-cassandra", "SELECT text FROM jobs WHERE id = 7")
     assert "by job 7" in {line.strip() for line in shown.splitlines()}
 
