@@ -84,8 +84,9 @@ def seen(prometheus: Prometheus, *alerts: str) -> None:
 
 
 def test_missing_components_fire_an_alert(prometheus: Prometheus) -> None:
-    """These releases have no running pods."""
-    seen(prometheus, "SparkMasterIsGone", "SparkConnectIsGone", "ModelDoesNotAnswer")
+    """These releases have no running pods. For a model server that never had a version, that is no fault."""
+    seen(prometheus, "SparkMasterIsGone", "SparkConnectIsGone")
+    assert "ModelDoesNotAnswer" not in prometheus.firing()
 
 
 def test_an_unresponsive_valkey_fires_an_alert(prometheus: Prometheus, running: dict[str, Release]) -> None:
@@ -108,7 +109,7 @@ def test_a_postgresql_with_few_connections_left_fires_an_alert(
     prometheus: Prometheus, running: dict[str, Release]
 ) -> None:
     with fires(prometheus, "PostgreSQLConnections"), ExitStack() as held:
-        for _ in range(25):
+        for _ in range(88):  # of 100
             held.enter_context(postgresql_client.connected(running["postgresql"], "postgresql-0"))
         seen(prometheus, "PostgreSQLConnections")
 
