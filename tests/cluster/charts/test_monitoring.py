@@ -109,7 +109,7 @@ def test_a_postgresql_with_few_connections_left_fires_an_alert(
     prometheus: Prometheus, running: dict[str, Release]
 ) -> None:
     with fires(prometheus, "PostgreSQLConnections"), ExitStack() as held:
-        for _ in range(88):  # of 100
+        for _ in range(43):  # of the 50 of the small plan
             held.enter_context(postgresql_client.connected(running["postgresql"], "postgresql-0"))
         seen(prometheus, "PostgreSQLConnections")
 
