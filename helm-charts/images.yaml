@@ -109,7 +109,7 @@ images:
     license: MPL-2.0
   - image: docker.io/apache/spark
     tags: ["4.1.4", "4.0.5"]
-    used_by: [spark, spark-job]
+    used_by: [spark, spark-job, spark-stream]
     published: https://github.com/apache/spark-docker/blob/master/versions.json
     dockerfile: https://github.com/apache/spark-docker/blob/master/Dockerfile.template
     architectures: [amd64, arm64]

@@ -32,7 +32,9 @@ AREAS = {
     "downtime": "Downtime as the portal counts it, beside what a client sees",
     "spark": "Spark: upgrades, failures and scaling",
     "spark-jobs": "Spark's jobs, and the guards of both charts",
-    "notebooks": "JupyterLab, Spark's bindings, and the data and notebook stacks",
+    "spark-streams": "Spark's streams and tables",
+    "data-stack": "The tutorial's pipeline with TLS, through a killed driver, rotations and restarts",
+    "notebooks": "JupyterLab and the notebook stack",
     "model-servers": "The model server and the LLM server",
     "models": "Jobs, training, MLflow, and the release of a model",
 }

@@ -38,6 +38,10 @@ costs:
 runs: {cron: schedule.cron, timeZone: schedule.timeZone}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
 fullname: "{release}"
+ownLogins: true
+carry:
+  unshared:
+    - {bindings: [bindings.database, bindings.objectStore], reason: Its copy would write to the original's tables.}
 credentials: []
 endpoints: []
 snippets:
@@ -46,7 +50,7 @@ snippets:
     title: Read from a bound Kafka
     language: python
     text: |
-      login = {"kafka." + key: spark.conf.get("spark.bindings.kafka." + key) for key in ("bootstrap.servers", "security.protocol", "sasl.mechanism")}
+      login = {key.removeprefix("spark.bindings."): value for key, value in spark.conf.getAll.items() if key.startswith("spark.bindings.kafka.")}
       events = spark.read.format("kafka").options(**login, subscribe="NAME").load()
   - id: cassandra
     title: Write to a bound Cassandra

@@ -42,6 +42,7 @@ bindings:                      # names of the binding Secrets of services in the
   kafka: ""
   cassandra: ""
   objectStore: ""
+  database: ""                 # a PostgreSQL, for the catalog of Iceberg tables in the object store
 
 connectors:                    # the jars that bound services need, which the official image does not have
   source: download             # download: at each start, checked by their digests. image: the image has them.

@@ -1,4 +1,5 @@
 title: Apache Spark
+optional: [tables]
 properties:
   serverVersion:
     use: version
@@ -138,13 +139,19 @@ properties:
           cpu: {title: History server CPU, form: {level: advanced, showIf: {path: history.enabled, equals: true}}}
           memory: {title: History server memory, description: "Request and limit. At least 512Mi.", form: {level: advanced, showIf: {path: history.enabled, equals: true}}}
           cpuLimit: {title: History server CPU limit, form: {showIf: {path: history.enabled, equals: true}}}
-  bindings:
+  bindings: {use: sparkBindings}
+  tables:
     type: object
-    title: Bound services
+    title: Tables
     properties:
-      kafka: {use: binding, title: Kafka, description: The binding Secret of a Kafka service., form: {accepts: kafka}}
-      cassandra: {use: binding, title: Cassandra, description: The binding Secret of a Cassandra service., form: {accepts: cassandra}}
-      objectStore: {use: binding, title: Object store, description: The binding Secret of an object store., form: {accepts: s3}}
+      maintenance:
+        type: string
+        title: Table maintenance
+        description: "When small files are compacted and snapshots older than five days expire, as a cron schedule in UTC. Empty: never."
+        pattern: ^$|^[0-9*/,-]+( +[0-9A-Za-z*/,-]+){4}$
+        words: "five cron fields: minute, hour, day, month and day of the week"
+        maxLength: 100
+        form: {group: Storage, level: advanced, showIf: {path: bindings.database, not: ""}}
   connectors:
     type: object
     title: Connectors

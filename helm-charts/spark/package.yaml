@@ -21,6 +21,7 @@ creates:
   - 4 Services, one for Spark Connect and one for its web UI, and 1 more for the history server
   - 2 Secrets, one with the internal secrets and one for applications to bind to
   - 1 ConfigMap, 2 PodDisruptionBudgets and 1 NetworkPolicy
+  - 1 CronJob that maintains the tables, if a table catalog is bound
 scaling:
   - component: worker
     title: Workers
@@ -95,6 +96,10 @@ costs:
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
 binding: {secret: "{fullname}-binding", type: spark}
 fullname: "{release}"
+ownLogins: true
+carry:
+  unshared:
+    - {bindings: [bindings.database, bindings.objectStore], reason: Its copy would write to the original's tables.}
 credentials: [host, port, token, version]
 endpoints:
   - {name: connect, service: "{fullname}-connect", port: 15002, scope: inside, protocol: tcp}
@@ -105,6 +110,10 @@ pages:
   - {name: spark, title: Spark, endpoint: pages of the master}
   - {name: history, title: History server, endpoint: pages of the history, showIf: {path: history.enabled, equals: true}}
 domain: {host: ingress.host, enabled: ingress.enabled, tls: ingress.tls, annotations: ingress.annotations, gateway: ingress.gateway, signIn: none}
+clients:
+  - name: python
+    environment: {SPARK_REMOTE: "sc://{host}:{port}/;authorization=Bearer%20{token}"}
+    install: Install Python, and then the client with pip install pyspark-client.
 snippets:
   - id: python
     title: Python
@@ -119,7 +128,7 @@ snippets:
     title: Read from a bound Kafka
     language: python
     text: |
-      login = {"kafka." + key: spark.conf.get("spark.bindings.kafka." + key) for key in ("bootstrap.servers", "security.protocol", "sasl.mechanism")}
+      login = {key.removeprefix("spark.bindings."): value for key, value in spark.conf.getAll.items() if key.startswith("spark.bindings.kafka.")}
       events = spark.read.format("kafka").options(**login, subscribe="NAME").load()
   - id: cassandra
     title: Write to a bound Cassandra

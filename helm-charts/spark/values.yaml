@@ -52,6 +52,10 @@ bindings:                      # names of the binding Secrets of services in the
   kafka: ""
   cassandra: ""
   objectStore: ""
+  database: ""                 # a PostgreSQL, for the catalog of Iceberg tables in the object store
+
+tables:
+  maintenance: "0 2 * * *"     # when they are compacted and their old snapshots expire, in UTC; empty: never
 
 connectors:                    # the jars that bound services need, which the official image does not have
   source: download             # download: at each start, checked by their digests. image: the image has them.

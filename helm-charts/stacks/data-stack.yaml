@@ -1,7 +1,7 @@
 apiVersion: anywhere/v1
 kind: Stack
 name: data-stack
-version: 1.0.3
+version: 1.1.0
 title: Data stack
 summary: Spark with Kafka, Cassandra and S3 buckets.
 category: compute
@@ -10,12 +10,12 @@ license: Apache-2.0
 maintainer: Anywhere
 readme: |
   Everything a pipeline needs: events come in through Kafka, Spark processes them, and the results go to Cassandra for
-  quick look-ups or to the object store for later.
+  quick look-ups or to Iceberg tables in the object store. A PostgreSQL has the catalog of these tables.
 
   ## What is bound
 
-  Spark gets the names of three Secrets, one each of Kafka, Cassandra and the object store. Jobs read addresses and
-  credentials from them; nobody copies a password.
+  Spark is bound to all other members, and reads addresses and credentials from their Secrets; nobody copies a password.
+  Bind a Spark job or a Spark stream to the same members, and it sees the same tables.
 
   ## What it is not
 
@@ -35,6 +35,11 @@ members:
   - name: object-store
     package: object-store
     title: Object store
+  - name: catalog
+    package: postgresql
+    title: Table catalog
+    optional: true
+    plan: {large: standard}
   - name: spark
     package: spark
     title: Spark
@@ -42,3 +47,4 @@ members:
       - {path: bindings.kafka, member: kafka}
       - {path: bindings.cassandra, member: cassandra}
       - {path: bindings.objectStore, member: object-store}
+      - {path: bindings.database, member: catalog}

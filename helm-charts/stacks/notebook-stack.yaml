@@ -1,7 +1,7 @@
 apiVersion: anywhere/v1
 kind: Stack
 name: notebook-stack
-version: 1.1.1
+version: 1.2.0
 title: Notebook stack
 summary: Notebooks with Spark and an object store.
 category: machine-learning
@@ -10,6 +10,7 @@ license: Apache-2.0
 maintainer: Anywhere
 readme: |
   An environment for exploring data: open a notebook, use Spark from it, and keep data and results in the object store.
+  Tables made by `saveAsTable` are Iceberg tables there, with their catalog in a PostgreSQL.
 
   ## What is bound
 
@@ -32,6 +33,11 @@ members:
   - name: object-store
     package: object-store
     title: Object store
+  - name: catalog
+    package: postgresql
+    title: Table catalog
+    optional: true
+    plan: {large: standard}
   - name: spark
     package: spark
     title: Spark
@@ -40,6 +46,7 @@ members:
       image: {registry: quay.io, repository: jupyter/pyspark-notebook, tag: spark-4.1.2, user: 1000}
     bindings:
       - {path: bindings.objectStore, member: object-store}
+      - {path: bindings.database, member: catalog}
   - name: jupyter
     package: jupyter
     title: Jupyter

@@ -95,6 +95,11 @@ def shared_with_stranger(name: str) -> EnvironmentRefused:
     return EnvironmentRefused(f"{name} is never copied, and only a trusted preview may use the original.")
 
 
+def not_shareable(name: str, user: str, reason: str) -> EnvironmentRefused:
+    """Return the error for a shared service whose data the copy of another would damage."""
+    return EnvironmentRefused.of_field("share", f"{user} is bound to {name}. {reason} Copy both, or share both.")
+
+
 def namesakes(name: str) -> EnvironmentRefused:
     """Return the error for two services that would get the same name in one namespace."""
     return EnvironmentRefused(f"Two services of different namespaces are called {name}, and a copy has one namespace.")

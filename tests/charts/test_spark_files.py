@@ -28,7 +28,7 @@ def test_the_image_for_tests_has_the_jars_that_the_chart_fetches() -> None:
 @pytest.mark.parametrize("series", ["4.0", "4.1"])
 def test_the_lists_name_jars_of_the_series_with_their_digests(series: str) -> None:
     lines = [line.split() for line in (FILES / f"connectors-{series}.txt").read_text().splitlines()[1:]]
-    assert {purpose for purpose, _, _ in lines} == {"kafka", "cassandra", "object-store"}
+    assert {purpose for purpose, _, _ in lines} == {"kafka", "cassandra", "object-store", "database"}
     assert all(re.fullmatch("[0-9a-f]{64}", digest) and path.endswith(".jar") for _, digest, path in lines)
     own = [path for _, _, path in lines if path.startswith("org/apache/spark/")]
     assert own and all(f"-{series}." in path for path in own)

@@ -6,10 +6,18 @@
 {{/* What starts Spark and fetches its connectors, as entries of a ConfigMap. Takes the root context. */}}
 {{- define "common.sparkFiles" -}}
 {{- $list := printf "connectors-%s.txt" (include "common.sparkSeries" .) -}}
-{{- range $key, $name := dict "start.sh" "start.sh" "fetch.py" "fetch.py" "connectors.txt" $list }}
+{{- range $key, $name := dict "start.sh" "start.sh" "properties.sh" "properties.sh" "fetch.py" "fetch.py" "connectors.txt" $list }}
 {{ $key }}: |
   {{- include "common.file" (dict "context" $ "name" (printf "spark/%s" $name)) | nindent 2 }}
 {{- end }}
+{{- end }}
+
+{{/* Takes the root context. */}}
+{{- define "common.sparkRefuseBindings" -}}
+{{- include "common.refuseBindings" (dict "context" . "types" (dict "kafka" "kafka" "cassandra" "cassandra" "objectStore" "s3" "database" "postgresql")) -}}
+{{- if and .Values.bindings.database (not .Values.bindings.objectStore) -}}
+{{- fail "\n\nbindings.database has only the catalog of the tables. Their files need an object store: name its binding Secret in bindings.objectStore.\n" -}}
+{{- end -}}
 {{- end }}
 
 {{/* The initContainers that fetch the connectors of the bindings. Takes (dict "context" $), and optionally "only" (list "kafka"). */}}

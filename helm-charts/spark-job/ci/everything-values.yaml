@@ -9,7 +9,7 @@ timeoutSeconds: 7200
 keepSeconds: 86400
 driver: {resources: {cpu: "1", cpuLimit: "2", memory: 4Gi}}
 executors: {number: 4, cores: 4, resources: {cpu: "2", cpuLimit: "4", memory: 8Gi}, scratch: 50Gi}
-bindings: {kafka: events-binding, cassandra: views-binding, objectStore: lake-binding}
+bindings: {kafka: events-binding, cassandra: views-binding, objectStore: lake-binding, database: catalog-binding}
 connectors: {source: download, repository: "https://maven.example.org/central"}
 history: {folder: spark-events/analytics}
 settings: {extra: {spark.sql.shuffle.partitions: 16, spark.sql.ansi.enabled: false}}

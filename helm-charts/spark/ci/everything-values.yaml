@@ -8,7 +8,7 @@ workers:
 connect: {executors: {minimum: 0, maximum: 8}, resources: {cpu: "1", cpuLimit: "2", memory: 4Gi}}
 master: {resources: {cpu: 200m, cpuLimit: "1", memory: 1Gi}, persistence: {size: 2Gi, storageClass: fast}}
 history: {enabled: true, days: 30, resources: {cpu: 200m, cpuLimit: "1", memory: 2Gi}}
-bindings: {kafka: events-binding, cassandra: views-binding, objectStore: lake-binding}
+bindings: {kafka: events-binding, cassandra: views-binding, objectStore: lake-binding, database: catalog-binding}
 connectors: {source: download, repository: "https://maven.example.org/central"}
 settings: {extra: {spark.sql.shuffle.partitions: 16, spark.sql.ansi.enabled: false}}
 service: {type: NodePort, nodePort: 31502, annotations: {example.org/team: data}}

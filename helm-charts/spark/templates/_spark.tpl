@@ -105,7 +105,7 @@ metrics.properties: |
 {{/* Checksums that restart a component: its settings and its scripts. Takes (dict "context" $ "part" "master"). */}}
 {{- define "spark.annotations" -}}
 {{- $settings := include "spark.configuration" .context | fromYaml -}}
-{{- $scripts := list (include "common.file" (dict "context" .context "name" "spark/start.sh")) (ternary (.context.Files.Get "files/leave.sh") "" (eq .part "worker")) (ternary (.context.Files.Get "files/watch.py") "" (eq .part "connect")) -}}
+{{- $scripts := list (include "common.file" (dict "context" .context "name" "spark/start.sh")) (ternary (.context.Files.Get "files/leave.sh") "" (eq .part "worker")) (ternary (print (.context.Files.Get "files/watch.py") (include "common.file" (dict "context" .context "name" "spark/properties.sh"))) "" (eq .part "connect")) -}}
 checksum/configuration: {{ include "common.checksum" (cat (get $settings (printf "%s.conf" .part)) (get $settings "metrics.properties") (join "\n" $scripts)) }}
 checksum/secrets: {{ include "common.checksum" (cat (include "spark.secret" .context) (ternary (include "spark.token" .context) "" (eq .part "connect"))) }}
 {{- if ne .part "history" }}
@@ -142,12 +142,24 @@ checksum/secrets: {{ include "common.checksum" (cat (include "spark.secret" .con
   emptyDir: {sizeLimit: 512Mi}
 {{- end }}
 
+{{/* A script that runs files/CLASS.java as a client of Spark Connect. Takes (dict "context" $ "class" "Check"). */}}
+{{- define "spark.client" -}}
+umask 077
+cat >/tmp/{{ .class }}.java <<'END'
+{{ .context.Files.Get (printf "files/%s.java" .class) | trim }}
+END
+export SPARK_REMOTE="$(cat /binding/uri)"
+jars=${SPARK_HOME:-/opt/spark}/jars
+exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx224m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --add-opens=java.base/java.nio=ALL-UNNAMED \
+  -cp "$(echo $jars/connect-repl/spark-connect-client-jvm*.jar):$jars/*" org.codehaus.janino.SimpleCompiler /tmp/{{ .class }}.java {{ .class }}
+{{- end }}
+
 {{- define "spark.refuse" -}}
 {{- include "common.refuseMove" . -}}
 {{- $before := dict "context" . "component" "master" "title" "Spark" -}}
 {{- include "common.refuseDowngrade" (merge (dict "why" "an earlier Spark may not be able to read the streaming checkpoints and logs that a later one has written." "way" "Stay with this series, or install the earlier one under another name.") $before) -}}
 {{- include "common.refuseSkip" $before -}}
-{{- include "common.refuseBindings" (dict "context" . "types" (dict "kafka" "kafka" "cassandra" "cassandra" "objectStore" "s3")) -}}
+{{- include "common.sparkRefuseBindings" . -}}
 {{- include "common.refuseResize" (dict "context" . "component" "master" "values" .Values.master "path" "master") -}}
 {{- $tag := regexFind "^[0-9]+[.][0-9]+[.][0-9]+" .Values.image.tag -}}
 {{- if and $tag (ne $tag .Values.serverVersion) -}}

@@ -1,5 +1,5 @@
 {{- $part := dict "context" . "component" "connect" "values" .Values.connect -}}
-{{- $all := list "kafka" "cassandra" "objectStore" -}}
+{{- $all := list "kafka" "cassandra" "objectStore" "database" -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -85,4 +85,5 @@ def _ask(service: Service, report: Mapping[str, Any], command: Sequence[str], *a
     with open_cluster(access_of(service.cluster)) as gateways:
         ownership.check_owner(gateways.helm, service)
         target = CommandTarget.of(gateways.kubernetes, service, "")
-        return replace(target, container=report.get("container", target.container)).ask([*words, *arguments], SECONDS)
+        target = replace(target, container=report.get("container", target.container))
+        return target.ask([*words, *arguments], SECONDS, needs_ready=False)  # a report may show why it is not ready

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from graphlib import CycleError, TopologicalSorter
+from itertools import product
 from typing import Any
 
 from anywhere.clusters.models import Cluster
@@ -22,6 +23,7 @@ from services.builds.models import Build
 from services.core.models import Revision, Service
 from services.core.rules import names
 from services.core.rules.network import domains
+from services.core.rules.network.binding_names import is_binding_of
 from services.core.rules.values import sizes
 from services.core.rules.values.edits import patched
 from services.core.selectors import bindings, effective_values, service_details
@@ -102,6 +104,8 @@ def plan_copy(source: Environment, cluster: Cluster, namespace: str, options: Co
         raise errors.shared_across_clusters(shared[0].name)
     if shared and not options.is_trusted:
         raise errors.shared_with_stranger(shared[0].name)
+    for service in services:
+        _check_unshared(service, shared)
     urls = {url: _url_of_copy(one, cluster, namespace) for one in services if (url := projects.url_of(one))}
     relocation = copied_values.Relocation(namespace, list(map(_original, services)), list(map(_original, shared)), urls)
     planned = [_plan_service(one, cluster, relocation, options) for one in services]
@@ -112,6 +116,18 @@ def plan_copy(source: Environment, cluster: Cluster, namespace: str, options: Co
     for name in options.scrub.keys() - scrubbable:
         raise errors.unknown_service("scrub", name, scrubbable)
     return planned
+
+
+def _check_unshared(service: Service, shared: Sequence[Service]) -> None:
+    """Refuse to share what `carry.unshared` of a copied service's package names."""
+    for rule in service.version.definition.get("carry", {}).get("unshared", ()):
+        secrets = [find(effective_values.merged_values(service), path) for path in rule["bindings"]]
+        if not all(secrets):
+            continue
+        for secret, other in product(secrets, shared):
+            name, _, namespace = str(secret).partition(".")
+            if other.namespace == (namespace or service.namespace) and is_binding_of(bindings.secret_of(other), name):
+                raise errors.not_shareable(other.name, service.name, rule["reason"])
 
 
 def _original(service: Service) -> copied_values.Original:
@@ -200,6 +216,8 @@ def _notes(
         yield f"It keeps {', '.join(secrets)}. Change each that leads to the original's data or accounts."
     if any(find(source.values, runs[key]) for key in runs.keys() & {"cron", "commands"}):
         yield "Its schedules are left out."
+    replacements = restore_plans.replacements(source, source, cluster)
+    yield from (replaced.reason for replaced in replacements if find(replaced.patch, replaced.path))
     if projects.url_of(source) and not cluster.app_domain:
         yield f"{cluster.name} has no domain for apps, so it opens only through the portal."
 

@@ -235,7 +235,7 @@ def test_the_bundled_charts_are_published_once_with_what_each_plan_asks_for(char
         assert version.schema["properties"]
         stays = not is_job(version.definition)  # a job has no lasting pod or secret of its own
         assert all((plan["requests"]["memory"] > 0) is stays for plan in version.plans)
-        assert bool(version.secret_paths) is (version.package.name not in ("spark-job", "monitoring"))
+        assert bool(version.secret_paths) is (version.package.name not in ("spark-job", "spark-stream", "monitoring"))
 
 
 def test_an_invalid_bundled_chart_is_skipped(charts):

@@ -33,3 +33,4 @@ refused:
   - {case: a repository that is no address, values: {connectors: {repository: maven}}, words: /connectors/repository}
   - {case: a setting of the chart, values: {settings: {extra: {spark.kubernetes.namespace: kube-system}}}, words: settings.extra must not contain spark.kubernetes.namespace}
   - {case: a secret among the settings, values: {settings: {extra: {spark.hadoop.fs.s3a.secret.key: abc}}}, words: so that its credentials stay in a Secret}
+  - {case: tables without an object store, values: {bindings: {database: catalog-binding}}, words: Their files need an object store}

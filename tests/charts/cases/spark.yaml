@@ -35,3 +35,4 @@ refused:
   - {case: a setting of the chart, values: {settings: {extra: {spark.master: local}}}, words: settings.extra must not contain spark.master}
   - {case: a secret among the settings, values: {settings: {extra: {spark.hadoop.fs.s3a.secret.key: abc}}}, words: so that its credentials stay in a Secret}
   - {case: a setting of another program, values: {settings: {extra: {heap: 1g}}}, words: the name of a setting of Spark}
+  - {case: tables without an object store, values: {bindings: {database: catalog-binding}}, words: Their files need an object store}

@@ -376,6 +376,14 @@ spark-job:
     series:
       metrics_job_driver_jvm_heap_usage_Value{pod="$release-0a1b2c3d4e-x7k2p", type="gauges"}: [0.94, 0.96]
 
+spark-stream:
+  SparkStreamIsBehind:
+    after: 5
+    labels: [{query: clicks}]
+    series:
+      spark_stream_max_lag_seconds{pod="$release-0"}: 300
+      spark_stream_lag_seconds{pod="$release-0", query="clicks"}: [300, 301]
+
 table-store:
   TableStoreIsDown:
     after: 2

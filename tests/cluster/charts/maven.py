@@ -9,6 +9,16 @@ from tests.support.build_sources import MIRROR
 
 CENTRAL = "https://repo1.maven.org/maven2"
 JMX_CHARTS = ("cassandra", "kafka")
+# A Maven repository that has the jars of an image.
+JARS = """
+import http.server
+
+class Jars(http.server.SimpleHTTPRequestHandler):
+    def translate_path(self, path):
+        return "/opt/spark/jars/" + path.rsplit("/", 1)[1]
+
+http.server.ThreadingHTTPServer(("", 8000), Jars).serve_forever()
+"""
 
 
 def serve(api: client.CoreV1Api, namespace: str, image: str, command: list[str] | None = None) -> str:
@@ -35,6 +45,12 @@ def serve(api: client.CoreV1Api, namespace: str, image: str, command: list[str] 
 
     eventually(is_ready, "the Maven repository is ready", SLOW)
     return f"http://maven.{namespace}.svc.cluster.local:8000/maven2"
+
+
+def serve_jars(api: client.CoreV1Api, namespace: str) -> str:
+    """Return the address of a Maven repository with the jars of Spark's connectors."""
+    image = "docker.io/apache/spark:4.1.4-connectors"
+    return serve(api, namespace, image, ["python3", "-c", JARS]) if MIRROR else CENTRAL
 
 
 def jmx_metrics(api: client.CoreV1Api, namespace: str) -> dict[str, Any]:

@@ -10,6 +10,7 @@ DISK = {"size": "1Gi"}
 NOT_ALONE = {
     "llm-server": "it needs a model of hundreds of megabytes",
     "mlflow": "it needs a database and an object store",
+    "spark-stream": "it needs an object store",
     "table-store": "it needs a database, and its image has no stand-in",
 }
 LESS: dict[str, dict] = {

@@ -5,13 +5,10 @@ import urllib.request
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 
-from kubernetes import client
 from pyspark.sql import Row
 from pyspark.sql.connect.session import SparkSession
 
-from tests.cluster.charts import maven
 from tests.cluster.charts.release import SLOW, Release, eventually
-from tests.support.build_sources import MIRROR
 
 # The smallest sizes that work: one worker with one core.
 TINY = {
@@ -23,39 +20,6 @@ TINY = {
 }
 # The image that has what Spark needs to reach Kafka, Cassandra and an object store.
 CONNECTORS = {"image": {"tag": "4.1.4-connectors"}, "connectors": {"source": "image"}}
-# A job that copies the numbers of topic "events" to table "jobs" (or a given table) and to the object store, and prints
-# their count and sum.
-COPY = """
-from pyspark.sql import SparkSession
-
-spark = SparkSession.builder.getOrCreate()
-keys = ("bootstrap.servers", "security.protocol", "sasl.mechanism")
-login = {"kafka." + key: spark.conf.get("spark.bindings.kafka." + key) for key in keys}
-events = spark.read.format("kafka").options(**login, subscribe="events", startingOffsets="earliest").load()
-rows = events.selectExpr("CAST(CAST(value AS string) AS int) AS id", "concat('by job ', CAST(value AS string)) AS text")
-table = {"keyspace": spark.conf.get("spark.bindings.cassandra.keyspace"), "table": "jobs"}
-rows.write.format("org.apache.spark.sql.cassandra").options(**table).mode("append").save()
-place = f"s3a://{spark.conf.get('spark.bindings.object-store.bucket')}/jobs"
-rows.write.mode("overwrite").parquet(place)
-print("COPIED", *spark.read.parquet(place).selectExpr("count(*)", "sum(id)").first())
-"""
-
-# A Maven repository that has the jars of an image.
-JARS = """
-import http.server
-
-class Jars(http.server.SimpleHTTPRequestHandler):
-    def translate_path(self, path):
-        return "/opt/spark/jars/" + path.rsplit("/", 1)[1]
-
-http.server.ThreadingHTTPServer(("", 8000), Jars).serve_forever()
-"""
-
-
-def serve_jars(api: client.CoreV1Api, namespace: str) -> str:
-    """Return the address of a Maven repository with the jars of the connectors."""
-    image = "docker.io/apache/spark:4.1.4-connectors"
-    return maven.serve(api, namespace, image, ["python3", "-c", JARS]) if MIRROR else maven.CENTRAL
 
 
 def uri(release: Release, token: str | None = None) -> str:

@@ -15,9 +15,11 @@ from typing import Any
 
 import httpx2 as httpx
 import pytest
+from kubernetes import client, config
 
 from tests.charts.chart import find_helm
 from tests.cluster.charts.certificates import Authority
+from tests.cluster.charts.maven import serve_jars
 from tests.cluster.path.backup_storage import BEHIND_PROXY, backup_store
 from tests.cluster.path.chaos import Api
 from tests.cluster.path.commands import Kubectl, done, forget, publish
@@ -222,6 +224,15 @@ def index(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
 def kafka_index(index: str) -> tuple[str, ...]:
     """Return the options with which Kafka's backups find their client on a cluster without internet."""
     return "--set", f"backup.index={index}"
+
+
+@pytest.fixture(scope="module")
+def spark_mirror(kubeconfig: str, kubectl: Kubectl) -> Iterator[str]:
+    """Return the address of a Maven repository with Spark's connectors."""
+    namespace = f"maven-{secrets.token_hex(3)}"
+    kubectl("create", "namespace", namespace)
+    yield serve_jars(client.CoreV1Api(config.new_client_from_config(kubeconfig)), namespace)
+    kubectl("delete", "namespace", namespace, "--wait=false")
 
 
 @pytest.fixture(scope="module")

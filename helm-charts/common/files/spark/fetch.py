@@ -20,13 +20,25 @@ def wanted(text, purposes):
     return {path: digest for purpose, digest, path in lines if purpose in purposes}
 
 
+def save(answer, target):
+    """Write a download to a file piece by piece, since a jar may not fit into memory, and return its digest."""
+    digest = hashlib.sha256()
+    with target.open("wb") as file:
+        while piece := answer.read(1 << 20):
+            digest.update(piece)
+            file.write(piece)
+    if answer.length:
+        raise ConnectionError("the download broke off")
+    return digest.hexdigest()
+
+
 def fetch(repository, path, digest, folder):
     """Fetch one jar; raises OSError when the download fails, ValueError when the digest does not match."""
     target = folder / path.rsplit("/", 1)[1]
     for left in reversed(range(TRIES)):
         try:
             with urllib.request.urlopen(f"{repository.rstrip('/')}/{path}", timeout=SECONDS) as answer:
-                content = answer.read()
+                found = save(answer, target)
             break
         except urllib.error.HTTPError as error:
             if error.code < 500 or not left:
@@ -35,9 +47,9 @@ def fetch(repository, path, digest, folder):
             if not left:
                 raise
         time.sleep(2)
-    if hashlib.sha256(content).hexdigest() != digest:
+    if found != digest:
+        target.unlink()
         raise ValueError(f"{path} is not the file that was tested: its SHA-256 does not match")
-    target.write_bytes(content)
     target.chmod(0o644)
 
 

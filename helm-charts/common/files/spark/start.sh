@@ -87,6 +87,7 @@ bindings() {
     property spark.sql.warehouse.dir "s3a://$(of object-store bucket)/warehouse"
   fi
   if compgen -G '/connectors/*.jar' >/dev/null; then property spark.jars "$(echo /connectors/*.jar | tr ' ' ,)"; fi
+  . $settings/properties.sh
 }
 
 # Where the history lies: a folder of the claim, or of the bucket, which must be there before the first log.

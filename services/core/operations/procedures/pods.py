@@ -100,9 +100,13 @@ class CommandTarget:
         )
         return CommandResult(ran, self.secrets)
 
-    def ask(self, command: Sequence[str], seconds: float) -> str:
-        """Return what a command prints in the first ready pod; raise CommandRefused with its words if it fails."""
-        if not (pods := self.ready()):
+    def ask(self, command: Sequence[str], seconds: float, *, needs_ready: bool = True) -> str:
+        """Return what a command prints in the first ready pod; raise CommandRefused with its words if it fails.
+
+        Without `needs_ready`, a running pod will do when none is ready.
+        """
+        pods = self.ready() or ([] if needs_ready else list(filter(self.is_running, self.all())))
+        if not pods:
             raise CommandRefused(f"No pod of {self.workload} is ready.")
         if (ran := self.run(pods[0], command, seconds)).exit_code:
             raise CommandRefused(" ".join(ran.error_lines[-3:])[:600])

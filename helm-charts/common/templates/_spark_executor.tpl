@@ -1,5 +1,5 @@
 {{/* The pod of an executor, which the driver creates; Spark adds image, command and size. */}}
-{{- define "job.executor" -}}
+{{- define "common.sparkExecutor" -}}
 apiVersion: v1
 kind: Pod
 metadata:
@@ -21,7 +21,7 @@ spec:
         requests: {cpu: 50m, memory: 64Mi}
         limits: {memory: 64Mi}
       volumeMounts:
-        {{- include "job.executorMounts" . | nindent 8 }}
+        {{- include "common.sparkExecutorMounts" . | nindent 8 }}
   {{- end }}
   containers:
     - name: executor
@@ -30,7 +30,7 @@ spec:
       volumeMounts:
         # By this name Spark knows it for its scratch space and adds none.
         - {name: spark-local-dir-1, mountPath: /scratch}
-        {{- include "job.executorMounts" . | nindent 8 }}
+        {{- include "common.sparkExecutorMounts" . | nindent 8 }}
   volumes:
     - name: settings
       configMap:
@@ -44,7 +44,7 @@ spec:
     {{- include "common.bindingVolumes" (dict "context" . "only" (list "kafka")) | nindent 4 }}
 {{- end }}
 
-{{- define "job.executorMounts" -}}
+{{- define "common.sparkExecutorMounts" -}}
 - {name: settings, mountPath: /etc/spark/settings, readOnly: true}
 - {name: run, mountPath: /run/spark}
 - {name: tmp, mountPath: /tmp}

@@ -1,18 +1,20 @@
 {{/* The memory overhead of a pod in MiB: off-heap JVM memory and Python. Takes the quantity. */}}
-{{- define "job.overhead" -}}
+{{- define "common.sparkOverhead" -}}
 {{- $memory := include "common.mebibytes" . | int64 -}}
 {{- max 384 (div (mul $memory 3) 10) -}}
 {{- end }}
 
-{{- define "job.heap" -}}
-{{- printf "%dm" (sub (include "common.mebibytes" . | int64) (include "job.overhead" . | int64)) -}}
+{{- define "common.sparkHeap" -}}
+{{- printf "%dm" (sub (include "common.mebibytes" . | int64) (include "common.sparkOverhead" . | int64)) -}}
 {{- end }}
 
-{{- define "job.main" -}}
-{{- default "/etc/spark/settings/main.py" .Values.main.file -}}
+{{/* The arguments of spark-submit that name the program, as JSON. Takes the root context. */}}
+{{- define "common.sparkProgram" -}}
+{{- $class := ternary (list "--class" .Values.main.class) list (not (empty .Values.main.class)) -}}
+{{- concat $class (list (default "/etc/spark/settings/main.py" .Values.main.file)) .Values.arguments | toJson -}}
 {{- end }}
 
-{{- define "job.configuration" -}}
+{{- define "common.sparkDriverSettings" -}}
 driver.conf: |
   {{- $login := ternary " -Djava.security.auth.login.config=/run/spark/kafka.jaas" "" (not (empty .Values.bindings.kafka)) }}
   {{- $own := dict
@@ -25,7 +27,7 @@ driver.conf: |
     "spark.driver.bindAddress" "0.0.0.0"
     "spark.driver.port" 7078
     "spark.blockManager.port" 7079
-    "spark.driver.memory" (include "job.heap" .Values.driver.resources.memory)
+    "spark.driver.memory" (include "common.sparkHeap" .Values.driver.resources.memory)
     "spark.driver.extraJavaOptions" (printf "-XX:+ExitOnOutOfMemoryError%s" $login)
     "spark.ui.port" 4040
     "spark.ui.killEnabled" false
@@ -33,8 +35,8 @@ driver.conf: |
     "spark.metrics.appStatusSource.enabled" true
     "spark.executor.instances" (int .Values.executors.number)
     "spark.executor.cores" (int .Values.executors.cores)
-    "spark.executor.memory" (include "job.heap" .Values.executors.resources.memory)
-    "spark.executor.memoryOverhead" (printf "%sm" (include "job.overhead" .Values.executors.resources.memory))
+    "spark.executor.memory" (include "common.sparkHeap" .Values.executors.resources.memory)
+    "spark.executor.memoryOverhead" (printf "%sm" (include "common.sparkOverhead" .Values.executors.resources.memory))
     "spark.executor.extraJavaOptions" (printf "-XX:+ExitOnOutOfMemoryError%s" $login)
     "spark.kubernetes.namespace" .Release.Namespace
     "spark.kubernetes.container.image" (include "common.image" (dict "context" .))
@@ -49,7 +51,7 @@ driver.conf: |
     "spark.kubernetes.driver.reusePersistentVolumeClaim" false
     "spark.kubernetes.driver.service.deleteOnTermination" false
     "spark.sql.warehouse.dir" "/scratch/warehouse"
-    "spark.eventLog.enabled" (not (empty .Values.history.folder))
+    "spark.eventLog.enabled" (not (empty (.Values.history).folder))
   -}}
   {{- with .Values.executors.resources.cpuLimit }}{{ $_ := set $own "spark.kubernetes.executor.limit.cores" . }}{{ end }}
   {{- range $name, $value := merge (dict) .Values.settings.extra $own }}
@@ -62,11 +64,14 @@ metrics.properties: |
   {{- end }}
   *.source.jvm.class=org.apache.spark.metrics.source.JvmSource
 executor.yaml: |
-  {{- include "job.executor" . | nindent 2 }}
+  {{- include "common.sparkExecutor" . | nindent 2 }}
 {{- end }}
 
-{{/* The pod of the driver, without the fields that differ between a Job and a Pod. Takes (dict "context" $ "command" (list …)). */}}
-{{- define "job.driver" -}}
+{{/*
+The pod of the driver, without the fields that differ between workloads. Takes (dict "context" $ "command" (list …)).
+Its text and that of common.sparkDriverSettings are in the name of spark-job's Job: a change runs installed programs again.
+*/}}
+{{- define "common.sparkDriver" -}}
 {{- $root := .context -}}
 terminationGracePeriodSeconds: {{ $root.Values.terminationGracePeriodSeconds }}
 {{- include "common.sparkConnectors" (dict "context" $root) }}
@@ -84,8 +89,8 @@ containers:
       - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
       - {name: SPARK_LOCAL_DIRS, value: /scratch}
       - {name: SPARK_LAUNCHER_OPTS, value: "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"}
-      - {name: EVENTS, value: {{ ternary "s3a" "" (not (empty $root.Values.history.folder)) | quote }}}
-      - {name: EVENTS_PATH, value: {{ $root.Values.history.folder | quote }}}
+      - {name: EVENTS, value: {{ ternary "s3a" "" (not (empty ($root.Values.history).folder)) | quote }}}
+      - {name: EVENTS_PATH, value: {{ default "" ($root.Values.history).folder | quote }}}
       {{- include "common.bindingEnv" (dict "context" $root) | nindent 6 }}
     ports:
       - {name: driver, containerPort: 7078}
@@ -114,9 +119,8 @@ volumes:
   {{- include "common.bindingVolumes" (dict "context" $root) | nindent 2 }}
 {{- end }}
 
-{{- define "job.refuse" -}}
-{{- include "common.refuseMove" (dict "context" . "kind" "Job") -}}
-{{- include "common.refuseBindings" (dict "context" . "types" (dict "kafka" "kafka" "cassandra" "cassandra" "objectStore" "s3")) -}}
+{{- define "common.sparkRefuseProgram" -}}
+{{- include "common.sparkRefuseBindings" . -}}
 {{- $tag := regexFind "^[0-9]+[.][0-9]+[.][0-9]+" .Values.image.tag -}}
 {{- if and $tag (ne $tag .Values.serverVersion) -}}
 {{- fail (printf "\n\nimage.tag is %s and serverVersion is %s. The chart uses serverVersion: set it to %s, or choose a tag that begins with %s.\n" .Values.image.tag .Values.serverVersion $tag .Values.serverVersion) -}}
@@ -138,7 +142,7 @@ volumes:
 {{- if and .Values.main.class (not (hasSuffix ".jar" .Values.main.file)) -}}
 {{- fail "\n\nmain.class applies only to a jar: name the jar in main.file, or leave main.class empty.\n" -}}
 {{- end -}}
-{{- if and .Values.history.folder (not .Values.bindings.objectStore) -}}
+{{- if and (.Values.history).folder (not .Values.bindings.objectStore) -}}
 {{- fail "\n\nhistory.folder is in an object store, and none is bound: name its binding Secret in bindings.objectStore.\n" -}}
 {{- end -}}
 {{- range $name, $_ := .Values.settings.extra -}}

@@ -1,0 +1,4 @@
+paused: true
+networkPolicy: {enabled: false}
+metrics: {enabled: false}
+global: {openshift: true}
