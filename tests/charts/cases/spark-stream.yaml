@@ -1,6 +1,7 @@
 # fixed: values that leave nothing to chance. restarts: changes that pods must restart for. quiet: changes they must not.
 # token: the pods that speak to the cluster. refused: values that are refused, and words of the refusal.
 fixed: {paused: false}
+optional: [bindings.database]
 token: [shop]
 restarts:
   - {main: {text: print(1)}}

@@ -3,6 +3,7 @@
 # stops: words of what a server does before it stops, by workload. since: examples that need a later Kubernetes than the oldest.
 stops: {shop-worker: leave.sh}
 fixed: {auth: {token: TheSameEveryTime0123, secret: AlsoTheSameEveryTime}}
+optional: [bindings.database, tables]
 restarts:
   - {settings: {extra: {spark.sql.shuffle.partitions: 9}}}
   - {auth: {token: AnotherTokenOfClients}}
