@@ -10,7 +10,7 @@ links:
   - {title: Image, url: "https://hub.docker.com/r/apache/spark"}
 maintainer: Anywhere
 plans:
-  - {name: small, title: Small, summary: "One executor with one core and 1 GiB of memory, and 1 GiB for the driver.", values: plans/small.yaml, recommended: true}
+  - {name: small, title: Small, summary: "One executor with one core and 1 GiB of memory, and 1.5 GiB for the driver.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "Three executors, each with two cores and 6 GiB of memory.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "Ten executors, each with eight cores and 32 GiB of memory.", values: plans/large.yaml}
 requires: {kubernetes: ">=1.29.0-0"}
@@ -58,8 +58,10 @@ monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yam
 fullname: "{release}"
 ownLogins: true
 carry:
+  offsets: [bindings.kafka]
   unshared:
     - {bindings: [bindings.database, bindings.objectStore], reason: Its copy would write to the original's tables.}
+    - {bindings: [bindings.objectStore], reason: That has the original's checkpoints and results.}
   values:
     - {path: checkpoints.folder, reason: Its checkpoints belong to the original.}
     - {path: paused, set: true, reason: "It is paused, because it has no checkpoints and would process its input again. Set paused to false to start it."}

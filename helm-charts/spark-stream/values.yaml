@@ -24,7 +24,7 @@ driver:
   resources:
     cpu: 100m
     cpuLimit: ""
-    memory: 1Gi
+    memory: 1536Mi
 
 executors:
   number: 1

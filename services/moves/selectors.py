@@ -102,7 +102,8 @@ def _group(service: Service, cluster: Cluster) -> tuple[list[Service], list[str]
         needs[one] = []
         for other in bindings.bound_to(one):
             twin = present.filter(cluster=cluster, name=other.name, namespace=other.namespace, package=other.package_id)
-            if any(not is_standby(row) for row in twin):
+            needs_its_data = bindings.why_unshared(one, other) or bindings.keeps_offsets_of(one, other)
+            if not needs_its_data and any(not is_standby(row) for row in twin):
                 rebound.add(other.name)
             else:
                 needs[one].append(other)
@@ -119,7 +120,9 @@ def _moved(service: Service, cluster: Cluster) -> MovedService:
     # An export leaves out too much to tell the size of the volumes.
     newest = [] if backups.hooks_of(service) else backups.newest_of_each_volume(service)
     size = sum(one.bytes for one in newest) if newest else int(seen.get("requested", {}).get("storage", 0))
-    method: rules.Method = "volumes" if standbys.why_no_standby(service) else "standby"
+    readers = bindings.bound_by(service) if declared_mirror(service) else ()
+    needs_offsets = any(bindings.keeps_offsets_of(reader, service) for reader in readers)
+    method: rules.Method = "volumes" if needs_offsets or standbys.why_no_standby(service) else "standby"
     return MovedService(service, method, size, bool(newest), changes_class)
 
 

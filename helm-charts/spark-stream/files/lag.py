@@ -35,7 +35,7 @@ class Queries:
             self.by_name[event["name"]] = Query(event["name"], event["runId"], _time_of(event))
             return
         query = next((query for query in self._all() if query.run_id == event["runId"]), None)
-        if query is None:
+        if query is None or query.state == FAILED:
             return
         if kind != "terminated":
             _record_trigger(query, event)
@@ -90,7 +90,7 @@ class Queries:
 
 
 def _record_trigger(query: Query, event: dict[str, Any]) -> None:
-    """Take a batch, or a trigger that found no new data and so names no source."""
+    """Take a batch, or a trigger that found no new data."""
     sources = event.get("sources", [])
     query.state = RUNNING
     query.rows += sum(source["numInputRows"] for source in sources)

@@ -12,7 +12,7 @@ from anywhere.accounts.models import Organization
 from anywhere.clusters import selectors as clusters
 from anywhere.clusters.models import Cluster, ClusterState
 from anywhere.lib.ids import uuid_of
-from catalog.rules.values import keys_of
+from catalog.rules.values import find, keys_of
 from services.core.models import Service, ServiceState
 from services.core.rules.network.binding_names import is_binding_of, original, qualified, qualified_names
 from services.core.rules.network.connection import binding_secret
@@ -59,6 +59,29 @@ def bound_among(service: Service, others: Iterable[Service]) -> list[Service]:
     """Return those of the given services that this one is bound to."""
     beside = (one for one in others if one != service and one.cluster_id == service.cluster_id)
     return [one for one in beside if secrets_used(service, one)]
+
+
+def is_bound_at(service: Service, paths: Iterable[str], other: Service) -> bool:
+    """Return whether one of these values of the service names a binding of the other."""
+    secrets = (str(find(effective_values.merged_values(service), path) or "").partition(".") for path in paths)
+    return any(
+        name and other.namespace == (namespace or service.namespace) and is_binding_of(secret_of(other), name)
+        for name, _, namespace in secrets
+    )
+
+
+def why_unshared(service: Service, other: Service) -> str:
+    """Return the reason of `carry.unshared` for which the service's data in the other is its own, or ""."""
+    for rule in service.version.definition.get("carry", {}).get("unshared", ()):
+        values = effective_values.merged_values(service)
+        if all(find(values, path) for path in rule["bindings"]) and is_bound_at(service, rule["bindings"], other):
+            return str(rule["reason"])
+    return ""
+
+
+def keeps_offsets_of(service: Service, other: Service) -> bool:
+    """Return whether the service stores positions in the other's data, which a mirror does not preserve."""
+    return is_bound_at(service, service.version.definition.get("carry", {}).get("offsets", ()), other)
 
 
 def bound_within(services: Sequence[Service]) -> dict[Service, list[Service]]:

@@ -23,7 +23,6 @@ from services.builds.models import Build
 from services.core.models import Revision, Service
 from services.core.rules import names
 from services.core.rules.network import domains
-from services.core.rules.network.binding_names import is_binding_of
 from services.core.rules.values import sizes
 from services.core.rules.values.edits import patched
 from services.core.selectors import bindings, effective_values, service_details
@@ -104,8 +103,9 @@ def plan_copy(source: Environment, cluster: Cluster, namespace: str, options: Co
         raise errors.shared_across_clusters(shared[0].name)
     if shared and not options.is_trusted:
         raise errors.shared_with_stranger(shared[0].name)
-    for service in services:
-        _check_unshared(service, shared)
+    for service, other in product(services, shared):
+        if reason := bindings.why_unshared(service, other):
+            raise errors.not_shareable(other.name, service.name, reason)
     urls = {url: _url_of_copy(one, cluster, namespace) for one in services if (url := projects.url_of(one))}
     relocation = copied_values.Relocation(namespace, list(map(_original, services)), list(map(_original, shared)), urls)
     planned = [_plan_service(one, cluster, relocation, options) for one in services]
@@ -116,18 +116,6 @@ def plan_copy(source: Environment, cluster: Cluster, namespace: str, options: Co
     for name in options.scrub.keys() - scrubbable:
         raise errors.unknown_service("scrub", name, scrubbable)
     return planned
-
-
-def _check_unshared(service: Service, shared: Sequence[Service]) -> None:
-    """Refuse to share what `carry.unshared` of a copied service's package names."""
-    for rule in service.version.definition.get("carry", {}).get("unshared", ()):
-        secrets = [find(effective_values.merged_values(service), path) for path in rule["bindings"]]
-        if not all(secrets):
-            continue
-        for secret, other in product(secrets, shared):
-            name, _, namespace = str(secret).partition(".")
-            if other.namespace == (namespace or service.namespace) and is_binding_of(bindings.secret_of(other), name):
-                raise errors.not_shareable(other.name, service.name, rule["reason"])
 
 
 def _original(service: Service) -> copied_values.Original:

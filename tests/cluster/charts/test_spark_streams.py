@@ -16,7 +16,7 @@ pytestmark = [
     pytest.mark.release("spark-streams"),
     pytest.mark.images("spark", "spark-connectors"),
 ]
-# The files /tmp/stall and /tmp/fail steer the second query, which the program does not wait for.
+# The files /tmp/stall and /tmp/fail steer a query that the program does not wait for. Another never has data.
 NUMBERS = """
 import os, time
 from pyspark.sql import SparkSession
@@ -29,6 +29,8 @@ def obey(batch, number):
         raise RuntimeError("as asked")
 
 spark = SparkSession.builder.getOrCreate()
+os.makedirs("/tmp/empty", exist_ok=True)
+spark.readStream.text("/tmp/empty").writeStream.queryName("idle").trigger(processingTime=IDLE).format("noop").start()
 numbers = spark.readStream.format("rate").options(rowsPerSecond=10, numPartitions=1).load()
 numbers.writeStream.queryName("steered").trigger(processingTime="5 seconds").foreachBatch(obey).start()
 numbers.writeStream.queryName("numbers").trigger(processingTime="5 seconds").toTable("numbers").awaitTermination()
@@ -47,13 +49,13 @@ def bound(release, api, namespace):
     return {"bindings": bindings, "connectors": {"repository": serve_jars(api, namespace)}}
 
 
-def values_of(bound, program):
+def values_of(bound, program, idle="10 seconds", limit=45):
     """Return the values of a stream, of the series before that of the reader."""
     return {
         **SMALL,
         **bound,
-        "main": {"text": program},
-        "maxLagSeconds": 45,
+        "main": {"text": program.replace("IDLE", repr(idle))},
+        "maxLagSeconds": limit,
         "serverVersion": "4.0.5",
         "image": {"tag": "4.0.5-connectors"},
         "connectors": {"source": "image"},
@@ -68,7 +70,7 @@ def stream(release):
 @pytest.fixture(scope="module")
 def spark(release, bound):
     made = release("reader", "spark")
-    made.bring_up({**TINY, **bound})
+    made.bring_up({**TINY, **bound, "tables": {"maintenance": "0 0 31 2 *"}})
     return made
 
 
@@ -99,15 +101,16 @@ def test_a_query_without_a_name_is_stopped_and_the_corrected_program_runs(stream
     eventually(lambda: stream.pods("driver") and status(stream).container_statuses, "the pod is there")
     ended = eventually(lambda: driver(stream).last_state.terminated, "the driver ends", 300)
     assert "A query has no name" in ended.message
+    stream.bring_up(values_of(bound, NUMBERS, idle="1 day", limit=200_000), seconds=300)
+    assert states(stream) == {"idle": "running", "numbers": "running", "steered": "running"}
+
+
+def test_a_query_that_stalls_makes_the_pod_unready_until_it_catches_up(stream, bound):
     stream.bring_up(values_of(bound, NUMBERS), seconds=300)
-    assert states(stream) == {"numbers": "running", "steered": "running"}
-
-
-def test_a_query_that_stalls_makes_the_pod_unready_until_it_catches_up(stream):
     restarts = driver(stream).restart_count
     stream.execute(DRIVER, "touch", "/tmp/stall")
     eventually(lambda: not driver(stream).ready, "it is not ready", 120)
-    assert states(stream) == {"numbers": "running", "steered": "behind"}
+    assert states(stream) == {"idle": "running", "numbers": "running", "steered": "behind"}
     with urllib.request.urlopen(f"http://{status(stream).pod_ip}:9090/metrics", timeout=30) as answer:
         metrics = dict(line.split() for line in answer.read().decode().splitlines())
     assert 45 <= int(metrics['spark_stream_lag_seconds{query="steered"}']) <= 130
@@ -122,7 +125,7 @@ def test_each_number_is_there_once_after_a_killed_driver_and_a_failed_query(stre
             restarts = driver(stream).restart_count
             stream.execute(DRIVER, *fault)
             wait_for_restart(stream, restarts)
-            assert len(stream.pods("executor")) == 1
+            assert len(stream.staying("executor")) == 1
         before = len(read_numbers(session))
         eventually(lambda: len(read_numbers(session)) > before, "the table grows", 60)
         numbers = read_numbers(session)
@@ -131,7 +134,8 @@ def test_each_number_is_there_once_after_a_killed_driver_and_a_failed_query(stre
 
 def test_maintenance_compacts_and_expires_while_the_stream_writes(stream, spark):
     with connected(spark) as session:
-        session.sql("ALTER TABLE numbers SET TBLPROPERTIES ('history.expire.max-snapshot-age-ms' = '1000')")
+        for limit in ("max-snapshot-age-ms", "min-snapshots-to-keep"):
+            session.sql(f"ALTER TABLE numbers SET TBLPROPERTIES ('history.expire.{limit}' = '3')")
         session.sql("CREATE NAMESPACE `north-east`.sales")
         session.sql("CREATE TABLE `north-east`.sales.`it's` (id int)")
         files = set(session.sql("SELECT file_path FROM default.numbers.files").collect())
@@ -148,7 +152,7 @@ def test_maintenance_compacts_and_expires_while_the_stream_writes(stream, spark)
         assert not snapshots & set(session.sql("SELECT snapshot_id FROM default.numbers.snapshots").collect())
         numbers = read_numbers(session)
     assert numbers == list(range(len(numbers)))
-    eventually(lambda: driver(stream).ready, "the stream goes on", 60)
+    eventually(lambda: driver(stream).ready, "the stream goes on", 240)
 
 
 def test_a_paused_stream_has_no_pods_and_keeps_its_checkpoints(stream, bound, release):

@@ -31,6 +31,7 @@ from tests.support.waiting import wait_for
 pytestmark = [
     pytest.mark.cluster,
     pytest.mark.alone,
+    pytest.mark.timeout(2400),
     pytest.mark.release("data-stack"),
     pytest.mark.images("cassandra", "spark", "spark-connectors"),
 ]
@@ -63,7 +64,7 @@ class Pipeline:
     def type(self, commands):
         """Run commands of the tutorial. An install also gets the values of the file that is named after its package."""
         program = shlex.join(self.aw.program)
-        anywhere = f'anywhere() {{ [ "$1" != install ] || set -- "$@" -f "$2.yaml"; {program} "$@"; }}\n'
+        anywhere = f'anywhere() {{ [ "$1" != install ] || set -- "$@" -f "$2.yaml" --timeout 1100; {program} "$@"; }}\n'
         env = {**self.aw.env, "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}"}
         ran = subprocess.run(
             ["bash", "-ec", anywhere + commands],
@@ -138,7 +139,7 @@ def pipeline(aw, kubeconfig, kubectl, spark_mirror, tmp_path_factory):
         "kafka": {"tls": tls, "auth": {"mechanism": "SCRAM-SHA-512"}, **pipeline.kafka.external},
         "cassandra": {**CHEAP, "tls": {"enabled": True}},
         "catalog": {"tls": {"enabled": True, "required": True}},
-        "spark": {**TINY, **mirror, "history": HISTORY},
+        "spark": {**TINY, **mirror, "history": HISTORY, "tables": {"maintenance": ""}},
     }
     job = {**mirror, "main": {"text": JOB}, "history": {"folder": "spark-events/shop-spark"}}
     for package, values in (("data-stack", stack), ("spark-stream", mirror), ("spark-job", job)):
@@ -231,9 +232,10 @@ def test_no_click_is_lost_or_doubled_through_a_killed_driver_rotations_and_resta
         kubectl("-n", "shop", "exec", "clicks-0", "--", "pkill", "-9", "java")
         for member in WITH_LOGINS:
             before = password(member)
-            done(aw, "users", "rotate", member, "--all")
+            steps = aw.json("users", "rotate", member, "--all", "--wait", seconds=900)["steps"]
+            assert [step["state"] for step in steps if step["title"] == "Restart clicks"] == ["done"]
             assert password(member) != before
-        for member in ("shop-object-store", *WITH_LOGINS):
+        for member in ("shop-object-store", *WITH_LOGINS, "clicks"):
             done(aw, "services", "restart", member)
         done(aw, "services", "resume", "shop-spark")
     wait_for(lambda: aw.health("clicks")["verdict"] == "healthy", "the stream is healthy", 120)

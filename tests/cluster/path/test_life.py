@@ -136,7 +136,8 @@ def test_a_database_is_restored_and_resumed_with_its_rows_and_password(
     run("restore")
     assert (service.read(1), service.setting(), way.login()) == ({"installed"}, service.changed, service.login)
     run("suspend")
-    assert kubectl("-n", name, "get", "pods", "-o", "name") == ""
+    unended = "--field-selector=status.phase!=Succeeded,status.phase!=Failed"  # an ended pod is listed for a moment
+    assert kubectl("-n", name, "get", "pods", unended, "-o", "name") == ""
     run("resume")
     assert service.read(1) == {"installed"}
     run("uninstall")

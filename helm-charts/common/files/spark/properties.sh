@@ -36,6 +36,8 @@ if bound database; then
   default $lake.cache-enabled false
   # Each commit writes the list of all snapshots again; keep the last 100 of these files.
   default $lake.table-default.write.metadata.delete-after-commit.enabled true
+  # A stream finds in the snapshots whether it has written a batch already, so a compaction must not be the only one.
+  default $lake.table-default.history.expire.min-snapshots-to-keep 10
   # JDBC looks for its drivers only once, which may be before Spark has added spark.jars.
   SPARK_DIST_CLASSPATH=$(compgen -G '/connectors/postgresql-*.jar' || true)
   export SPARK_DIST_CLASSPATH

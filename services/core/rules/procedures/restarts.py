@@ -49,4 +49,4 @@ def remaining_pods(pods: Sequence[Object], old_uids: Collection[str]) -> list[Ob
 
 def rolls_past_broken_pods(workload: Mapping[str, Any]) -> bool:
     """Return whether the controller may remove a ready pod while another is not ready, which can break the quorum."""
-    return (workload.get("spec") or {}).get("podManagementPolicy") == "Parallel"
+    return (workload.get("spec") or {}).get("podManagementPolicy") == "Parallel" and pod_count(workload) != 1
