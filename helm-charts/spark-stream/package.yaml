@@ -17,7 +17,7 @@ requires: {kubernetes: ">=1.29.0-0"}
 creates:
   - 1 StatefulSet, whose pod is the driver and creates the executor pods
   - 1 ServiceAccount, 1 Role and 1 RoleBinding, which let the driver create and delete pods in its namespace
-  - 1 ConfigMap, 1 Service and 1 NetworkPolicy
+  - 1 ConfigMap, 1 Service, 1 PodDisruptionBudget and 1 NetworkPolicy
 nodes:
   - {component: driver, title: Driver, workload: "{fullname}", container: driver}
 guards:
@@ -25,6 +25,10 @@ guards:
     rule: no-downgrade
     reason: An earlier Spark may not read the checkpoints of a later one.
     way: Stay with this version, or install the earlier one under another name.
+  - path: serverVersion
+    rule: no-skip-major
+    reason: Programs are built for one major version and run on the next at most.
+    way: Upgrade to each major version in turn.
   - path: fullnameOverride
     rule: no-change
     reason: Under another name it would not find its checkpoints.
@@ -36,10 +40,10 @@ upgrades:
     how: restart
     reason: The program restarts, and goes on from its checkpoints.
 costs:
-  - {unit: cpu, path: executors.resources.cpu, times: executors.number}
-  - {unit: memory, path: executors.resources.memory, times: executors.number}
-  - {unit: cpu, path: driver.resources.cpu}
-  - {unit: memory, path: driver.resources.memory}
+  - {unit: cpu, path: executors.resources.cpu, times: executors.number, when: {path: paused, equals: false}}
+  - {unit: memory, path: executors.resources.memory, times: executors.number, when: {path: paused, equals: false}}
+  - {unit: cpu, path: driver.resources.cpu, when: {path: paused, equals: false}}
+  - {unit: memory, path: driver.resources.memory, when: {path: paused, equals: false}}
 probe:
   - command: [python3, /etc/spark/settings/stream.py, ready]
     when: {path: paused, equals: false}

@@ -139,7 +139,8 @@ def test_a_value_removed_by_null_fails_the_schema(chart: Chart) -> None:
     secrets = {path for path, node in chart.leaves() if node.get("writeOnly")}
     optional = chart.cases().get("optional", ())
     if optional:
-        assert chart.run("template", "shop", chart.path, *(f"--set={path}=null" for path in optional)).returncode == 0
+        options = [*(f"--values={file}" for file in chart.base()), *(f"--set={path}=null" for path in optional)]
+        assert chart.run("template", "shop", chart.path, *options).returncode == 0
     for path in paths(chart.values):
         if ".".join(path) in {*secrets, *optional}:
             continue

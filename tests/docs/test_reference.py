@@ -67,6 +67,7 @@ def test_no_measured_run_lost_anything():
     titles = {yaml.safe_load(path.read_text())["title"] for path in (ROOT / "helm-charts").glob("*/package.yaml")}
     assert titles - set(re.findall(r"^(?:##|\|) ([^|\n]+?)(?: \||$)", text, re.M)) == {
         "Spark job",
+        "Spark stream",
         "Monitoring",
         "Image registry",
         "MLflow",

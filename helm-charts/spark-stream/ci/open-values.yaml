@@ -1,4 +1,2 @@
-paused: true
 networkPolicy: {enabled: false}
 metrics: {enabled: false}
-global: {openshift: true}

@@ -23,7 +23,10 @@ spec:
     spec:
       serviceAccountName: {{ include "common.fullname" . }}
       {{- include "common.pod" (dict "context" . "uid" 185) | replace "automountServiceAccountToken: false" "automountServiceAccountToken: true" | nindent 6 }}
+      {{- include "common.spread" $part | nindent 6 }}
       {{- include "stream.pod" . | nindent 6 }}
+---
+{{ include "common.disruptionBudget" $part }}
 ---
 {{ include "common.headlessService" (merge (dict "ports" (dict "metrics" 9090)) $part) }}
 {{- include "common.monitoring" (dict "context" .) }}
