@@ -32,7 +32,7 @@ def running(release: Callable[[str, str], Release]) -> dict[str, Release]:
     found = {name: release(name, name) for name in RUNNING}
     outside = {
         "valkey": {"service": {"type": "NodePort"}, "networkPolicy": {"clients": "anywhere"}},
-        "postgresql": postgresql_client.reachable(found["postgresql"]),
+        "postgresql": postgresql_client.reachable(found["postgresql"]) | {"settings": {"maxConnections": 50}},
     }
     for name, made in found.items():
         made.bring_up({"metrics": {"enabled": True}, **outside.get(name, {})})
@@ -109,7 +109,7 @@ def test_a_postgresql_with_few_connections_left_fires_an_alert(
     prometheus: Prometheus, running: dict[str, Release]
 ) -> None:
     with fires(prometheus, "PostgreSQLConnections"), ExitStack() as held:
-        for _ in range(43):  # of the 50 of the small plan
+        for _ in range(43):  # 86 %, which leaves room for the exporter and the superuser
             held.enter_context(postgresql_client.connected(running["postgresql"], "postgresql-0"))
         seen(prometheus, "PostgreSQLConnections")
 
