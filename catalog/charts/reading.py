@@ -37,6 +37,7 @@ from catalog.rules import (
 )
 from catalog.rules import definition as definitions
 from catalog.rules.archive import ChartFiles
+from catalog.rules.costs import at_least_declared
 from catalog.rules.faults import ArchiveRefused
 from catalog.rules.packing import pack
 from catalog.rules.requests import total_requests
@@ -317,7 +318,7 @@ def complete(chart: Chart, path: Path) -> Chart:
             raise
         if why := release_size.too_large(path, values, objects):
             raise InvalidPackage(f"{why} Remove large files from the chart.", code="package.too_large")
-        plan["requests"] = total_requests(objects)
+        plan["requests"] = at_least_declared(total_requests(objects), chart.definition, overlay([chart.values, values]))
         if chart.definition.get("derived") and plan is chart.plans[0]:
             chart.definition = derive.complete(chart.definition, chart.values, objects)
             if domain := _domain(chart, path, values):

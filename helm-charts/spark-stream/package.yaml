@@ -83,3 +83,5 @@ snippets:
       spark.streams.awaitAnyTermination()
 notes: >-
   Each query needs a name, under which its checkpoints are kept. The Metrics tab shows its lag.
+failover:
+  - {mode: none, summary: "One driver, without a standby. After a restart it goes on from its checkpoints."}

@@ -13,12 +13,12 @@ import pytest
 import yaml
 
 from anywhere.lib.chart_generation import generated
+from catalog.rules.costs import counted
 from catalog.rules.requests import total_requests
 from catalog.rules.values import conditions, merge
 from services.core.operations.release.binding import PUBLIC_KEYS
 from services.core.rules.network.connection import snippets
 from services.core.rules.values.conditions import in_force, scaling
-from services.core.rules.values.costs import counted
 from tests.charts.chart import REPOSITORY, ROOT, Chart, leaves, of_kind, only, told_pods
 from tests.support.bundled import definition_of
 

@@ -15,6 +15,7 @@ from anywhere.operations import selectors
 from anywhere.operations.models import Operation
 from catalog.models import Version
 from catalog.models.packages import INSTALLABLE
+from catalog.rules.costs import requested_amounts
 from catalog.rules.values import find
 from catalog.selectors import LARGE_FIELDS
 from services.core.models import Service, Sighting
@@ -24,7 +25,6 @@ from services.core.rules.network.corrected_binding import corrected
 from services.core.rules.procedures import commands
 from services.core.rules.procedures.procedures import offered
 from services.core.rules.values import conditions
-from services.core.rules.values.costs import requested_amounts
 from services.core.selectors.attention import failure_reason
 from services.core.selectors.effective_values import merged_values
 

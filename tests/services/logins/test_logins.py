@@ -203,6 +203,17 @@ def test_statements_are_shown_only_to_those_who_may_reveal_credentials(team):
     assert factories.client(operator).post(f"{path}cancel/", {"id": "7-1"}).json()["detail"] == "It has ended."
 
 
+def test_a_report_runs_in_a_pod_that_is_not_ready_while_its_container_runs(team):
+    db = team.world.installed("db")
+    with_pod(team)
+    pod = fakes.FakeKubernetes(team.world.cell).get(Ref.named("Pod", "db-0", db.namespace))
+    team.world.cell.commands = lambda namespace, pod, words: SimulatedResult(0, 0, [])
+    for state, works in (("running", True), ("waiting", False)):
+        containers = [{"name": container["name"], "state": {state: {}}} for container in pod["spec"]["containers"]]
+        team.world.cell.put({**pod, "status": {"phase": "Running", "containerStatuses": containers}})
+        assert (team.client.get(f"/api/v1/services/{db.pk}/reports/sessions/").status_code == 200) is works
+
+
 def test_a_report_runs_in_the_container_that_it_names(team):
     db = team.world.installed("db")
     with_pod(team)

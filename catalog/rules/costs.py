@@ -25,6 +25,15 @@ def requested_amounts(definition: Mapping[str, Any], values: Mapping[str, Any]) 
     return found
 
 
+def at_least_declared(
+    rendered: Mapping[str, float], definition: Mapping[str, Any], values: Mapping[str, Any]
+) -> dict[str, float]:
+    """Return the requests of a chart's workloads, raised to its costs, which include pods that its pods create."""
+    costs = list(counted(definition, values)) if rendered["pods"] else []
+    cpu, memory = (sum(amount * times for unit, amount, times in costs if unit == kind) for kind in ("cpu", "memory"))
+    return {**rendered, "cpu": max(rendered["cpu"], round(cpu, 3)), "memory": max(rendered["memory"], int(memory))}
+
+
 def counted(definition: Mapping[str, Any], values: Mapping[str, Any]) -> Iterator[tuple[str, float, int]]:
     """Yield (unit, amount in cores, bytes or pieces, count) for each cost that applies and is not zero.
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from catalog.rules.costs import at_least_declared, requested_amounts
 from services.core.rules.procedures import procedures
 from services.core.rules.values import conditions, sizes
-from services.core.rules.values.costs import requested_amounts
 
 COSTS = [
     {"unit": "cpu", "path": "resources.cpu", "times": "replicas"},
@@ -104,3 +104,9 @@ def test_values_that_look_like_replicas_are_found_in_the_parts_that_are_switched
         "replicationFactor": 2,
     }
     assert sizes.replica_paths(values) == ["web.replicaCount", "replica.replicas"]
+
+
+def test_a_plan_counts_the_pods_that_its_pods_create():
+    definition = {"costs": [{"unit": "cpu", "path": "driver"}, {"unit": "cpu", "path": "executor", "times": 3}]}
+    rendered = {"cpu": 0.1, "memory": 1024, "storage": 0, "pods": 1}
+    assert at_least_declared(rendered, definition, {"driver": "100m", "executor": "2"}) == {**rendered, "cpu": 6.1}
