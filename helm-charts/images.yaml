@@ -235,7 +235,7 @@ images:
   - &python
     image: docker.io/library/python
     tags: ["3.13-slim"]
-    used_by: [agent, Dockerfile, job, postgresql, kafka, backups, model-server, registry, webapp, table-store, valkey, mariadb, cassandra, rabbitmq, nats]
+    used_by: [agent, Dockerfile, job, postgresql, kafka, backups, model-server, registry, webapp, table-store, valkey, mariadb, cassandra, rabbitmq, nats, object-store]
     published: https://github.com/docker-library/official-images/blob/master/library/python
     dockerfile: https://github.com/docker-library/python/blob/master/Dockerfile-linux.template
     architectures: [amd64, arm64]

@@ -190,6 +190,7 @@ def inconsistencies(
         for part, paths in {**NEEDED_VALUES, "databases": ("databases", main_database_path(definition))}.items()
         for path in paths
         if part in definition and not has_value(path, values, schema)
+        if not (path == "auth.username" and values.get("users"))  # the first of those is the main user then
     ]
     if suite := definition.get("conformance"):
         if suite["plan"] not in (plan["name"] for plan in plans):

@@ -1,4 +1,5 @@
 title: Object store
+optional: [logins, tls]
 properties:
   serverVersion:
     use: version
@@ -9,14 +10,14 @@ properties:
   users:
     type: array
     title: Users
-    description: "Each has its own access key, stored in a Secret: NAME-binding for the first user, NAME-USER-binding for the others."
+    description: "Each has its own access key, stored in a Secret: NAME-binding for the first user, NAME-binding-USER for the others."
     examples: [[{name: app, buckets: [data]}, {name: reports, buckets: [data], actions: [Read, List]}]]
     minItems: 1
     maxItems: 50
     items:
       type: object
       additionalProperties: false
-      required: [name, buckets]
+      required: [name]
       properties:
         name:
           type: string
@@ -26,7 +27,7 @@ properties:
         buckets:
           type: array
           title: Buckets
-          description: From the list of buckets below.
+          description: Of the declared buckets. If omitted, those of the first user.
           minItems: 1
           uniqueItems: true
           items: {type: string}
@@ -197,6 +198,9 @@ properties:
         words: a key of 16 to 64 letters, digits, +, / and -
         form: {level: advanced}
       seed: {use: seed}
+      loginPasswords: {use: loginPasswords}
+  logins: {use: logins}
+  tls: {use: tlsWithSidecar}
   service:
     use: service
   ingress:

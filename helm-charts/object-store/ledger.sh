@@ -3,7 +3,8 @@
 set -e
 cd /binding
 echo "user = \"$(cat access-key-id):$(cat secret-access-key)\"" >"/tmp/$1"
-login=/tmp/$1 bucket=$(cat endpoint)/$(cat bucket)
+login=/tmp/$1 bucket=$(cat tls-endpoint 2>/dev/null || cat endpoint)/$(cat bucket)
+[ ! -e ca.crt ] || echo "cacert = /binding/ca.crt" >>"$login"
 s3() { curl -fsS --fail-early -K "$login" --aws-sigv4 aws:amz:us-east-1:s3 -H "x-amz-content-sha256: UNSIGNED-PAYLOAD" --connect-timeout 2 "$@"; }
 case $1 in
 write)

@@ -11,13 +11,8 @@ links:
   - {title: Image, url: "https://hub.docker.com/r/chrislusf/seaweedfs"}
 maintainer: Anywhere
 unmanaged:
-  tls: Not built yet. Inside the cluster it speaks HTTP. For clients outside, use an Ingress with a certificate.
-  users: Users are declared in the values, under users. The Access tab does not manage them yet.
-  bindingLogins: Not built yet. Bound services share the first user.
-  rotation: Not built yet. A key lasts as long as its user.
-  comparedRestore: Not built yet. A drill counts the restored objects, but has no figure from the backup to compare.
+  tls: Bundled packages that are bound to it, and backups into it, still use HTTP.
   growth: Small keeps one copy of each object, and cannot change to a bigger plan yet. Install Standard and copy the objects.
-  upkeep: Not built yet. Run the procedure Repair after a power failure or the loss of a volume server, and Rebalance after growth.
   backups: Earlier versions of objects, and the policies and lifecycle rules of buckets, are left out.
 plans:
   - {name: small, title: Small, summary: "One server: a tenth of a core, 384 MiB of memory, 10 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
@@ -29,7 +24,7 @@ creates:
   - 1 volume for each pod of a StatefulSet, which is kept when the service is uninstalled
   - 1 Service for clients, and a headless one for each StatefulSet
   - 1 Secret with all keys, and one for each user for applications to bind to
-  - 1 Job that creates the buckets, PodDisruptionBudgets, NetworkPolicies and, with volume servers, 1 ConfigMap
+  - 1 Job that creates the buckets, PodDisruptionBudgets, NetworkPolicies and 1 ConfigMap
 scaling:
   - component: volume
     title: Volume servers
@@ -124,6 +119,10 @@ procedures:
   - name: repair
     title: Repair
     summary: Recreates the copies that are missing after a volume server has lost its disk or its power.
+    upkeep:
+      schedule: "0 4 * * 7"
+      when: {path: copies, above: 1}
+      afterAbsence: [{longerThan: 5m}]
     showIf: {path: filer.replicas, above: 0}
     steps:
       - {title: "Recreate the missing copies", pods: one, component: volume, command: [sh, /etc/anywhere/repair.sh], timeoutSeconds: 86400}
@@ -218,6 +217,19 @@ costs:
   - {unit: cpu, path: master.resources.cpu, times: master.replicas}
   - {unit: memory, path: master.resources.memory, times: master.replicas}
   - {unit: disk, path: master.persistence.size, times: master.replicas}
+  - {unit: cpu, path: tls.resources.cpu, times: replicas, when: {path: tls.enabled, equals: true}}
+  - {unit: memory, path: tls.resources.memory, times: replicas, when: {path: tls.enabled, equals: true}}
+defaults: {tls: {enabled: true}}
+users:
+  access:
+    read: {actions: [Read, List]}
+    write: {actions: [Read, Write, List, Tagging]}
+    owner: {actions: [Read, Write, List, Tagging, Admin]}
+  options: [buckets]
+  forBindings: true
+  mounted: true
+  afterLeak: >-
+    Presigned URLs of the former keys end with them. The certificate authority stays, and so do auth.adminSecretKey and auth.internalKey, which no binding has.
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
 conformance:
   plan: standard

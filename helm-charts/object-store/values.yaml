@@ -45,6 +45,15 @@ auth:
   adminSecretKey: ""           # used to create buckets; empty: generated and kept
   internalKey: ""              # authenticates the servers to each other; empty: generated and kept
   seed: ""                     # for rendering without cluster access: unset secrets are derived from it, the same on every render
+  loginPasswords: ""           # written by the portal, as logins is
+logins: {}                     # the users of bindings, and the state of rotations
+
+tls:
+  enabled: false               # HTTPS at the port 8334, beside HTTP; the portal turns it on for new services
+  hosts: []                    # more names and IP addresses for the certificate
+  authority: ""                # BASE64-OF-KEY.BASE64-OF-CERTIFICATE, both PEM; empty: generated and kept
+  resources: {cpu: 5m, cpuLimit: 100m, memory: 16Mi}   # of the sidecar that signs the certificate
+  image: {registry: docker.io, repository: library/python, tag: 3.13-slim, digest: ""}
 
 service:
   type: ClusterIP

@@ -45,6 +45,11 @@ def _checked(service: Service, part: str = "users") -> Service:
     return row
 
 
+def _check_storage(service: Service, names: list[str]) -> None:
+    if held := sorted(selectors.storage_users(service).intersection(names)):
+        raise errors.AccessRefused(errors.HELD_BY_STORAGE.format(" or ".join(held)))
+
+
 def _request_entry(service: Service, user: User, summary: str, patch: Mapping[str, Any]) -> Operation:
     try:
         return service_requests.request_patch(service, user, summary, lambda _: patch)
@@ -107,6 +112,7 @@ def request_user_deletion(service: Service, user: User, *, name: str) -> Operati
         raise errors.AccessRefused(f"{name} is the main user, and stays. Rotate its password instead.")
     if apps[name]:
         raise errors.in_use(f"The user {name}", (app.name for app in apps[name]), "Remove that binding first.")
+    _check_storage(row, [name])
     left = [one for one in merged_values(row).get("users", ()) if one["name"] != name]
     # A file or a rollback may list it again, and must not bring a password of before back.
     unknown = rules.created(passwords(row), name, new_password())
@@ -158,13 +164,15 @@ def request_rotation(
         both = errors.NameRefused.of_field("name", "Name a user, or rotate everything.")
         raise both if everything else core_errors.unknown_user(row.name, name)
     chosen = known if everything else [name or known[0]]
+    _check_storage(row, chosen)
     summary = "Rotate all passwords after a leak" if everything else f"Rotate the password of {chosen[0]}"
     return _request(row, user, "rotate", summary, {"users": chosen, "is_leak": everything, "overlap": overlap_minutes})
 
 
 def unattended_users(service: Service) -> list[str]:
     """Return the users that a schedule rotates: those that services are bound by, since those get the new password."""
-    return [name for name, apps in selectors.apps_by_user(service).items() if apps]
+    held = selectors.storage_users(service)
+    return [name for name, apps in selectors.apps_by_user(service).items() if apps and name not in held]
 
 
 def request_scheduled_rotation(service: Service) -> Operation:

@@ -12,6 +12,10 @@ NEEDS_UPDATE = "Update it to the latest version of its package first."
 IS_STANDBY = "It is a standby, and has the users and databases of its source."
 NOT_RUNNING = "It is not running."
 BOTH_WORK = "The former password may still work, and so may the new one. Rotate again to finish."
+HELD_BY_STORAGE = (
+    "The backup storage may use the key of {}, and backups would fail without it. "
+    "Create another user, and give its key to the backup storage. Then rotate or delete the others one by one."
+)
 NO_BACKUP = "Its backups are off, so the data would be lost. Turn them on, or skip the backup (--skip-backup)."
 
 

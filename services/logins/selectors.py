@@ -8,6 +8,8 @@ from typing import Any
 from catalog.models import Version
 from catalog.rules.definition import main_database_path
 from catalog.rules.values import find, holds
+from services.backups.models import Storage
+from services.backups.selectors import is_storage
 from services.core.models import Service
 from services.core.rules.network.binding_names import qualified
 from services.core.rules.values import logins
@@ -67,17 +69,27 @@ def apps_by_user(service: Service) -> dict[str, list[Service]]:
     return found
 
 
+def storage_users(service: Service) -> set[str]:
+    """Return the user whose key the backup storage has; if the portal has not set that key, all that it may be."""
+    if not is_storage(service):
+        return set()
+    key = Storage.objects.get(organization=service.organization_id).keys["secret_access_key"]
+    owners = {text: login.rpartition(".")[0] for login, text in rules.passwords_of(service.secrets or {}).items()}
+    return {owners[key]} if key in owners else users(service).keys() - owners.values()
+
+
 def describe(service: Service) -> dict[str, Any]:
     """Return the users with their access and bound services, and what can be created."""
     levels, values = declared(service).get("access", {}), effective_values.merged_values(service)
     listed = {entry["name"]: entry for entry in values.get("users") or []} if levels else {}
     offered, restarts = options(service), declared(service).get("restartsWhen")
     entries, apps = logins.entries(values), apps_by_user(service) if levels else {}
+    main = listed.get(logins.main_user(values)) if levels else None  # bindings have its access
     results = [
         {
             "name": name, "database": database, "options": rules.format_options(listed.get(name, {}), offered),
-            "access": rules.access_of(listed[name], levels, offered) if name in listed else "owner",
-            "origin": "listed" if name in listed else "binding" if number else "main",
+            "access": rules.access_of(entry, levels, offered) if (entry := listed.get(name, main)) else "owner",
+            "origin": "main" if not number else "listed" if name in listed else "binding",
             "used_by": apps[name], "rotated_at": entries.get(name, {}).get("rotatedAt"),
             "restarts_servers": not number and bool(restarts) and holds({"when": restarts}, values),
             "is_rotating": "other" in entries.get(name, {}),

@@ -97,7 +97,7 @@ def entry(name: str, facts: Mapping[str, object], size: int = 0) -> tarfile.TarI
 
 def export(store: StoreConnection) -> None:
     """Write the archive. An object that is deleted meanwhile is left out."""
-    reader = StoreConnection()
+    reader, count = StoreConnection(), 0
     with tarfile.open(fileobj=sys.stdout.buffer, mode="w|", format=tarfile.PAX_FORMAT) as archive:
         for bucket in [one.text or "" for one in store.read("").iterfind(".//{*}Bucket/{*}Name")]:
             versioning = store.read(bucket, {"versioning": ""}).findtext("{*}Status")
@@ -110,9 +110,11 @@ def export(store: StoreConnection) -> None:
                     )
                     info.mtime = int(parsedate_to_datetime(response.headers["last-modified"]).timestamp())
                     archive.addfile(info, response)
+                    count += 1
                     archive.members.clear()  # type: ignore[attr-defined]  # it would keep every header in memory
                 if response.read() and response.status == 200:
                     sys.exit(f"{path} is longer than the store has said.")
+    print(f"Holds at least: {count} objects", file=sys.stderr)
 
 
 def headers_of(store: StoreConnection, path: str, response: http.client.HTTPResponse) -> dict[str, str]:

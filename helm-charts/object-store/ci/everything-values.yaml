@@ -24,3 +24,5 @@ tolerations: [{key: dedicated, operator: Equal, value: storage, effect: NoSchedu
 terminationGracePeriodSeconds: 120
 clusterDomain: k8s.test
 global: {imageRegistry: registry.test/mirror, imagePullSecrets: [mirror]}
+tls: {enabled: true, hosts: [files.example.org], authority: a2V5.Y2VydA==}
+logins: {app: {slot: b, other: closing}}

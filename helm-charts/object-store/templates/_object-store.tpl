@@ -22,29 +22,9 @@
 {{- include "common.secretValue" (dict "context" . "key" "internal-key" "given" .Values.auth.internalKey "length" 40) -}}
 {{- end }}
 
-{{/* The key of a user, given, kept or generated. Takes (dict "context" $ "user" (dict "name" …)). */}}
-{{- define "objectStore.accessKeyId" -}}
-{{- include "common.secretValue" (dict "context" .context "key" (printf "%s.access-key-id" .user.name) "given" .user.accessKeyId "new" (include "common.made" (dict "context" .context "key" (printf "%s.access-key-id" .user.name) "length" 20) | upper)) -}}
-{{- end }}
-{{- define "objectStore.secretAccessKey" -}}
-{{- include "common.secretValue" (dict "context" .context "key" (printf "%s.secret-access-key" .user.name) "given" .user.secretAccessKey "length" 40) -}}
-{{- end }}
-
-{{/* Identities and permissions for the S3 servers. Without it S3 would be open to everybody. */}}
-{{- define "objectStore.identities" -}}
-{{- $root := . -}}
-{{- $found := list (dict "name" "admin" "credentials" (list (dict "accessKey" "anywhere-admin" "secretKey" (include "objectStore.adminSecretKey" $root))) "actions" (list "Admin")) -}}
-{{- range $user := .Values.users -}}
-{{- $key := dict "context" $root "user" $user -}}
-{{- $actions := list -}}
-{{- range $bucket := $user.buckets -}}
-{{- range $action := default (list "Read" "Write" "List" "Tagging") $user.actions -}}
-{{- $actions = append $actions (printf "%s:%s" $action $bucket) -}}
-{{- end -}}
-{{- end -}}
-{{- $found = append $found (dict "name" $user.name "credentials" (list (dict "accessKey" (include "objectStore.accessKeyId" $key) "secretKey" (include "objectStore.secretAccessKey" $key))) "actions" $actions) -}}
-{{- end -}}
-{{- dict "identities" $found | toJson -}}
+{{/* The names of the ports for clients, as JSON. */}}
+{{- define "objectStore.clientPorts" -}}
+{{- if (.Values.tls).enabled }}["s3", "tls"]{{ else }}["s3"]{{ end -}}
 {{- end }}
 
 {{/* The replica placement xyz: y counts copies in other zones, z on other servers. */}}
@@ -84,9 +64,11 @@ disk could hold if all were full; a nearly full disk stops accepting writes anyw
 {{- end }}
 {{- end }}
 
-{{/* Arguments of an S3 server; "prefix" is "s3." where it is part of another one. */}}
+{{/* Arguments of an S3 server. Takes "context", "config", the file of the identities, and "prefix": "s3." where it is part of another server. */}}
 {{- define "objectStore.s3" -}}
-{{- range list "config=/etc/seaweedfs/identities.json" "port=8333" "port.iceberg=0" "port.lance=0" "autoCreateBucket=false" }}
+{{- $arguments := list (print "config=" .config) "port=8333" "port.iceberg=0" "port.lance=0" "autoCreateBucket=false" -}}
+{{- if (.context.Values.tls).enabled }}{{ $arguments = concat $arguments (list "port.https=8334" "cert.file=/tls/server.pem" "key.file=/tls/server.pem") }}{{ end -}}
+{{- range $arguments }}
 - -{{ $.prefix }}{{ . }}
 {{- end }}
 {{- end }}
@@ -98,12 +80,13 @@ The pod of a component. Takes a component with "command" (arguments of weed), "p
 */}}
 {{- define "objectStore.pod" -}}
 {{- $root := .context -}}
+{{- $hasTls := and .identities ($root.Values.tls).enabled -}}
 metadata:
   labels:
     {{- include "common.selector" . | nindent 4 }}
   annotations:
     checksum/internal-key: {{ include "common.checksum" (include "objectStore.internalKey" $root) }}
-    {{- if .identities }}
+    {{- if and .identities (not (include "objectStore.single" $root)) }}
     checksum/identities: {{ include "common.checksum" (include "objectStore.identities" $root) }}
     {{- end }}
     {{- include "common.metricsAnnotations" (merge (dict "port" 9327) .) | nindent 4 }}
@@ -114,6 +97,9 @@ spec:
   {{- if .etcd }}
   initContainers:
     {{- include "objectStore.etcd" $root | nindent 4 }}
+  {{- else if $hasTls }}
+  initContainers:
+    {{- include "common.certificateSidecar" $root | nindent 4 }}
   {{- end }}
   containers:
     - name: seaweedfs
@@ -136,9 +122,15 @@ spec:
         {{- with .env }}
         {{- . | nindent 8 }}
         {{- end }}
+        {{- if $hasTls }}
+        - {name: WEED_TLS_CERT_REFRESH_INTERVAL, value: 10s}
+        {{- end }}
       ports:
         {{- range $name, $port := .ports }}
         - {name: {{ $name }}, containerPort: {{ $port }}}
+        {{- end }}
+        {{- if $hasTls }}
+        - {name: tls, containerPort: 8334}
         {{- end }}
         {{- if $root.Values.metrics.enabled }}
         - {name: metrics, containerPort: 9327}
@@ -160,6 +152,9 @@ spec:
         {{- if .scripts }}
         - {name: scripts, mountPath: /etc/anywhere, readOnly: true}
         {{- end }}
+        {{- if $hasTls }}
+        - {name: tls, mountPath: /tls, readOnly: true}
+        {{- end }}
   volumes:
     - name: tmp
       emptyDir: {sizeLimit: 512Mi}
@@ -169,6 +164,12 @@ spec:
         secretName: {{ include "common.keptName" $root }}
         defaultMode: 0440
         items: [{key: identities.json, path: identities.json}]
+    {{- end }}
+    {{- if $hasTls }}
+    - name: settings
+      configMap:
+        name: {{ include "common.fullname" $root }}
+    {{- include "common.certificateVolumes" $root | nindent 4 }}
     {{- end }}
     {{- if .scripts }}
     - name: scripts

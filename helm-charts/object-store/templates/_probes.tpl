@@ -16,7 +16,7 @@ startupProbe:
   {{ $alive }}
   periodSeconds: 2
   timeoutSeconds: 5
-  failureThreshold: {{ if .starter }}43200{{ else }}900{{ end }}
+  failureThreshold: {{ if and .starter (ne .starter "single.sh") }}43200{{ else }}900{{ end }}
 readinessProbe:
   {{ $ready }}
   periodSeconds: 5

@@ -30,7 +30,11 @@
 {{- if hasKey $buckets .name }}{{ fail (printf "\n\nbuckets has %s twice. Name each bucket once.\n" .name) }}{{ end -}}
 {{- $_ := set $buckets .name true -}}
 {{- end -}}
+{{- if not (first .Values.users).buckets -}}
+{{- fail "\n\nThe first entry of users needs buckets: users that name none get those.\n" -}}
+{{- end -}}
 {{- $users := dict -}}
+{{- range $name, $login := .Values.logins }}{{ if ($login).app }}{{ $_ := set $users $name true }}{{ end }}{{ end -}}
 {{- $keys := dict -}}
 {{- range $user := .Values.users -}}
 {{- if has $user.name (list "admin" "server" "master" "volume" "filer" "buckets") }}{{ fail (printf "\n\nThe user name %s is reserved by the object store. Choose another name.\n" $user.name) }}{{ end -}}

@@ -16,7 +16,9 @@ ask() {
 }
 refused() { echo "$1: $(cat /tmp/answer 2>/dev/null)"; exit 1; }
 
-until [ "$(curl -s --max-time 5 -o /dev/null -w '%{http_code}' $at/healthz)" = 200 ]; do sleep 2; done
+echo "waiting for a server that has the users of this revision"
+printf 'user = "{{ include "objectStore.revisionKeyId" . }}:%s"\n' "$(cat /auth/admin-secret-access-key)" >/tmp/revision
+until curl -sf -K /tmp/revision --aws-sigv4 aws:amz:us-east-1:s3 --max-time 15 -o /dev/null $at/; do sleep 2; done
 
 bucket() {
   [ "$(ask -I "$at/$1")" = 200 ] || [ "$(ask -X PUT "$at/$1")" = 200 ] || [ "$(ask -I "$at/$1")" = 200 ] || refused "cannot create the bucket $1"

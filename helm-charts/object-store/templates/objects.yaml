@@ -1,9 +1,10 @@
-{{ include "common.clientService" (dict "context" . "name" "s3" "port" 8333) }}
+{{- $ports := list (dict "name" "s3" "port" 8333) -}}
+{{- if (.Values.tls).enabled }}{{ $ports = append $ports (dict "name" "tls" "port" 8334) }}{{ end -}}
+{{ include "common.clientService" (dict "context" . "ports" $ports) }}
 {{- if .Values.ingress.enabled }}
 ---
 {{ include "common.ingress" (dict "context" . "port" "s3" "number" 8333) }}
 {{- end }}
-{{- if not (include "objectStore.single" .) }}
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -14,5 +15,7 @@ data:
   {{ base $path }}: |
     {{- $.Files.Get $path | nindent 4 }}
   {{- end }}
-{{- end }}
+  {{- if (.Values.tls).enabled }}
+  {{- include "common.certificateFiles" . | nindent 2 }}
+  {{- end }}
 {{ include "common.monitoring" (dict "context" .) }}

@@ -49,7 +49,7 @@
 - s3
 - -filer={{ include "objectStore.filer" . }}
 - -ip.bind=0.0.0.0
-{{- include "objectStore.s3" (dict "prefix" "") }}
+{{- include "objectStore.s3" (dict "context" . "prefix" "" "config" "/etc/seaweedfs/identities.json") }}
 {{- end }}
 {{- if not (include "objectStore.single" .) }}
 {{- $etcd := gt (int .Values.filer.replicas) 1 }}
@@ -98,6 +98,6 @@ spec:
 {{ include "common.disruptionBudget" $gateway }}
 {{- if .Values.networkPolicy.enabled }}
 ---
-{{ include "common.networkPolicy" (dict "context" . "component" "server" "ports" (list "s3") "inner" (list "s3-grpc")) }}
+{{ include "common.networkPolicy" (dict "context" . "component" "server" "ports" (include "objectStore.clientPorts" . | fromJsonArray) "inner" (list "s3-grpc")) }}
 {{- end }}
 {{- end }}

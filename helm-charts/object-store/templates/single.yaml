@@ -13,12 +13,12 @@
 - -volume.preStopSeconds=1
 - -filer
 - -s3
-{{- include "objectStore.s3" (dict "prefix" "s3.") }}
+{{- include "objectStore.s3" (dict "context" . "prefix" "s3." "config" "/tmp/identities/all.json") }}
 {{- end }}
 {{- if include "objectStore.single" . }}
 {{ include "objectStore.statefulSet" (dict
   "context" . "component" "server" "replicas" 1 "settle" 0
-  "command" (include "objectStore.singleCommand" .) "volume" "data" "identities" true
-  "ports" (dict "s3" 8333) "probe" "s3" "health" "/healthz" "clients" (list "s3")
+  "command" (include "objectStore.singleCommand" .) "volume" "data" "identities" true "starter" "single.sh" "scripts" true
+  "ports" (dict "s3" 8333) "probe" "s3" "health" "/healthz" "clients" (include "objectStore.clientPorts" . | fromJsonArray)
 ) }}
 {{- end }}

@@ -20,7 +20,7 @@ from services.core.actions.service_requests import request_patch, request_restar
 from services.core.errors import CommandRefused
 from services.core.models import Service
 from services.core.operations import children
-from services.core.operations.probing.probe_step import refresh_mounts
+from services.core.operations.probing.probe_step import refresh_server_mounts
 from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release.opened_release import opened_release
 from services.core.rules.values import logins
@@ -110,8 +110,7 @@ def _drain(run: Run) -> None:
     """Wait for the overlap, and for a limited time while the former password is in use."""
     if "drains_since" not in run.checkpoint:
         with opened_release(run) as (service, gateways, _):  # its consoles and reports log in with mounted passwords
-            for pod in CommandTarget.of(gateways.kubernetes, service, "").all():
-                refresh_mounts(gateways, service, pod["metadata"]["name"])
+            refresh_server_mounts(gateways, service)
         run.save_checkpoint(drains_since=timezone.now().isoformat())
     since, overlap = parse_time(run.checkpoint["drains_since"]) or timezone.now(), 60 * run.input["overlap"]
     if (left := overlap - (timezone.now() - since).total_seconds()) > 0:

@@ -3,6 +3,7 @@
 # stops: words of what a server does before it stops, by workload. since: examples that need a later Kubernetes than the oldest.
 # alike: parts whose nodes do the same all the time, and which so have no role.
 alike: [server, volume, filer]
+optional: [logins, tls]
 stops: {shop: sleep}
 fixed:
   auth: {adminSecretKey: The-same-every-time, internalKey: Also-the-same-again}
@@ -22,6 +23,8 @@ refused:
   - {case: the administrator as user, values: {users: [{name: admin, buckets: [data]}]}, words: The user name admin is reserved}
   - {case: an unknown action, values: {users: [{name: app, buckets: [data], actions: [Everything]}]}, words: /users/0/actions/0}
   - {case: a short secret key, values: {users: [{name: app, buckets: [data], secretAccessKey: short}]}, words: /users/0/secretAccessKey}
+  - {case: a first user without buckets, values: {users: [{name: app}]}, words: The first entry of users needs buckets}
+  - {case: the user of a binding, values: {logins: {app: {app: shop/web}}}, words: users has app twice}
   - {case: nobody, values: {users: []}, words: 'minItems: got 0, want 1'}
   - {case: a bucket twice, values: {buckets: [{name: data}, {name: data}]}, words: buckets has data twice}
   - {case: a bucket with a capital, values: {buckets: [{name: Data}]}, words: /buckets/0/name}

@@ -4,6 +4,8 @@ The tests run in order on one release and take minutes.
 """
 
 import re
+import socket
+import ssl
 import time
 from collections.abc import Callable
 
@@ -38,6 +40,7 @@ def objects(release: Callable[[str, str], Release]) -> Release:
         "filer": {"resources": SMALL},
         "etcd": {"resources": SMALL},
         "master": {"resources": {"cpu": "20m", "memory": "128Mi"}, "persistence": {"size": "1Gi"}},
+        "tls": {"enabled": True},
         **free_port(made),
         **ASSIGNED,
     }
@@ -52,6 +55,16 @@ def kill(release: Release, name: str) -> float:
     time.sleep(2)
     release.wait_for_all()
     return time.monotonic() - started
+
+
+def test_each_s3_server_has_a_certificate_for_the_host_of_the_binding(objects: Release) -> None:
+    context, pods = ssl.create_default_context(cadata=objects.binding()["ca.crt"]), objects.pods()
+    assert len(pods) == 2
+    for pod in pods:
+        plain = socket.create_connection((pod.status.pod_ip, 8334), 20)
+        with context.wrap_socket(plain, server_hostname=objects.binding()["host"]) as secure:
+            secure.sendall(b"GET /healthz HTTP/1.0\r\n\r\n")
+            assert secure.recv(100).split()[1] == b"200"
 
 
 def test_nothing_is_lost_while_a_new_version_rolls_through(objects: Release) -> None:

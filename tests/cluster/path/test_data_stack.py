@@ -201,7 +201,7 @@ def test_a_job_shares_the_tables_and_no_bound_secret_is_shown(pipeline, aw, kube
     with connected(spark) as session:
         assert dict(session.table("pages").collect()) == {"page-0": 333, "page-1": 334, "page-2": 333}
     wait_for(lambda: '"pages"' in spark.numbers("history", 18080, "/api/v1/applications"), "its history", 120)
-    store = binding(kubectl, "shop", "shop-object-store-binding")
+    store = binding(kubectl, "shop", "shop-object-store-binding-app-shop-spark")
     with forward("shop", "shop-object-store", 8333) as port:
         assert ids_in(stored_files(store, port, "export/", ".parquet")) == list(range(1, 1001))
         logs = stored_files(store, port, "spark-events/shop-spark/", ".zstd")

@@ -91,11 +91,6 @@ def cassandra(aw, kubectl, tmp_path_factory):
         yield name
 
 
-def test_the_object_store_lists_its_buckets(aw, name):
-    done(aw, "install", "object-store", name, *SMALL)
-    assert rows(aw, name, "databases") == [["", "data"]]
-
-
 def test_kafka_lists_its_topics_and_the_lag_of_a_group(aw, kubectl, kafka):
     assert (rows(aw, kafka, "databases"), rows(aw, kafka, "consumer-lag")) == ([["", "orders", "1", "1"]], [])
     kubectl("-n", kafka, "exec", f"{kafka}-0", "--", "bash", "-c", READ_THREE)

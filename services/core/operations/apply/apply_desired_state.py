@@ -187,6 +187,8 @@ def _make_ready(run: Run, gateways: Gateways, service: Service, manifest: list[O
             run.save_checkpoint(started_again=True)
             seen = read_live_objects(gateways.kubernetes, manifest, service.namespace, events=False)
             restart_broken_pods(run, gateways, service, seen)
+        if service.version.definition.get("users", {}).get("mounted"):
+            probe_step.refresh_server_mounts(gateways, service)
         restart_when_grown(run, gateways, service, manifest)
         settle(run, gateways, service, manifest, seconds=run.checkpoint.get("settle_seconds", TIMEOUT_SECONDS))
     for one in guided_scaling.rounds_after_settle(run):

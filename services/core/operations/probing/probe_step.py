@@ -17,6 +17,7 @@ from anywhere.operations.run import Run
 from services.core.models import Service
 from services.core.operations import failures
 from services.core.operations.probing import asking, problems
+from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release import desired_release
 from services.core.rules.observing import probes
 from services.core.rules.observing.probes import ProbeResult, ProbeState
@@ -84,6 +85,12 @@ def refresh_mounts(gateways: Gateways, service: Service, pod: str) -> None:
     patch = {"metadata": {"annotations": {PROBED_AT: timezone.now().isoformat(timespec="seconds")}}}
     with suppress(GatewayError):
         gateways.kubernetes.patch(Ref.named("Pod", pod, service.namespace), patch)
+
+
+def refresh_server_mounts(gateways: Gateways, service: Service) -> None:
+    """Refresh the mounts of all pods of the package's first component."""
+    for pod in CommandTarget.of(gateways.kubernetes, service, "").all():
+        refresh_mounts(gateways, service, pod["metadata"]["name"])
 
 
 def _report(run: Run, service: Service, result: ProbeResult) -> None:

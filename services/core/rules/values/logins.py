@@ -29,12 +29,18 @@ def user_of_app(values: Values, namespace: str, name: str) -> str:
     return next((user for user, entry in entries(values).items() if entry.get("app") == f"{namespace}/{name}"), "")
 
 
+def main_user(merged: Values) -> str:
+    """Return the user of the main binding. In a chart without `auth.username`, that is the first of `users`."""
+    listed = (user["name"] for user in merged.get("users") or [])
+    return str(find(merged, "auth.username") or next(listed, ""))
+
+
 def databases_by_user(definition: Values, merged: Values) -> dict[str, str]:
     """Return all users, the main one first, each with its database; "" where the engine has none."""
     main = str(find(merged, main_database_path(definition), ""))
     listed = {one["name"]: one.get("database") or main for one in merged.get("users") or []}
     bound = {name: entry.get("database") or main for name, entry in entries(merged).items() if "app" in entry}
-    return {str(find(merged, "auth.username")): main, **listed, **bound}
+    return {main_user(merged): main, **listed, **bound}
 
 
 def secret_of_user(main_secret: str, user: str) -> str:
