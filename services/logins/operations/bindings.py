@@ -28,7 +28,9 @@ def ensure_own_logins(run: Run, gateways: Gateways, service: Service) -> bool:
         step = f"login-{source.pk.hex[-12:]}"
         has_begun = any(one["name"] == step for one in run.steps)
         if has_begun or (before.get(key) != values["bindings"][key] and not _has_login(service, source)):
-            title = f"Create its own login at {source.name}, for {_database(service, source) or 'the main database'}"
+            title = f"Create its own login at {source.name}"
+            if "databases" in source.version.definition:
+                title += f", for {_database(service, source) or 'the main database'}"
             run.insert_steps([(step, title)], before="preflight")
             summary = f"Create a user for {service.namespace}/{service.name}"
             request = partial(_request, run, step, service, source, summary)

@@ -9,7 +9,7 @@ from tests.cluster.charts import s3_client
 from tests.cluster.charts.ledger import Ledger
 from tests.cluster.path.commands import SMALL, address, binding, done, first_backup, rows
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("object-store")]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("access")]
 GIVEN = "AKeyThatWasGivenInTheValues"
 VALUES = f"""
 buckets: [{{name: data}}, {{name: photos}}]

@@ -32,7 +32,7 @@ def test_a_copy_shares_neither_tables_nor_checkpoints(shop, practice):
     assert spec["replicas"] == 0
     assert {"name": "CHECKPOINTS", "value": "checkpoints/shop-staging/clicks"} in pod["containers"][0]["env"]
     secrets = {volume["secret"]["secretName"] for volume in pod["volumes"] if "secret" in volume}
-    assert secrets == {"lake-binding", "db-binding-app-clicks"}
+    assert secrets == {"lake-binding-app-clicks", "db-binding-app-clicks"}
 
 
 def test_a_move_keeps_the_offsets_and_checkpoints_of_a_stream(shop, monkeypatch):
