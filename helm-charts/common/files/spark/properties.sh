@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2154  # start.sh sets settings and part
 # Prints a driver's settings for TLS, tables and checkpoints. start.sh includes it, and has its functions.
 # New settings belong here: a change of start.sh runs every installed job again.
 

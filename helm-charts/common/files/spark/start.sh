@@ -1,4 +1,5 @@
 #!/bin/bash
+# shellcheck disable=SC1007
 # Writes the settings of one part where nobody else can read them, then becomes that part.
 #
 #   start.sh master | worker | connect | history
