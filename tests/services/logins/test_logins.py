@@ -209,8 +209,8 @@ def test_a_report_runs_in_a_pod_that_is_not_ready_while_its_container_runs(team)
     pod = fakes.FakeKubernetes(team.world.cell).get(Ref.named("Pod", "db-0", db.namespace))
     team.world.cell.commands = lambda namespace, pod, words: SimulatedResult(0, 0, [])
     for state, works in (("running", True), ("waiting", False)):
-        containers = [{"name": container["name"], "state": {state: {}}} for container in pod["spec"]["containers"]]
-        team.world.cell.put({**pod, "status": {"phase": "Running", "containerStatuses": containers}})
+        status = {"phase": "Running", "containerStatuses": [{"name": "db", "state": {state: {}}}]}
+        team.world.cell.put({**pod, "spec": {"containers": [{"name": "db"}]}, "status": status})
         assert (team.client.get(f"/api/v1/services/{db.pk}/reports/sessions/").status_code == 200) is works
 
 
