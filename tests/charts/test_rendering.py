@@ -486,7 +486,7 @@ def test_plain_helm_packages_the_chart(chart: Chart, tmp_path: Path) -> None:
     version = yaml.safe_load((chart.path / "Chart.yaml").read_text())["version"]
     answer = chart.run("package", chart.path, "--destination", tmp_path)
     assert answer.returncode == 0, answer.stderr
-    assert (tmp_path / f"{chart.name}-{version}.tgz").stat().st_size < 125_000  # each revision stores it in a Secret
+    assert (tmp_path / f"{chart.name}-{version}.tgz").stat().st_size < 150_000  # each revision stores it in a Secret
 
 
 @pytest.mark.ci

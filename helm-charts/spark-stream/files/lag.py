@@ -11,7 +11,7 @@ STARTING, RUNNING, BEHIND, FAILED = "starting", "running", "behind", "failed"
 
 
 @dataclass
-class Query:
+class QueryLag:
     """A run of a query. It has processed all that its sources had at `caught_up_at`, or it started then."""
 
     name: str
@@ -27,12 +27,12 @@ class Queries:
 
     def __init__(self, max_lag_seconds: float) -> None:
         self.max_lag_seconds = max_lag_seconds
-        self.by_name: dict[str, Query] = {}
+        self.by_name: dict[str, QueryLag] = {}
 
     def record(self, kind: str, event: dict[str, Any]) -> None:
         """Take an event. A query that stops without an error is forgotten."""
         if kind == "started":
-            self.by_name[event["name"]] = Query(event["name"], event["runId"], _time_of(event))
+            self.by_name[event["name"]] = QueryLag(event["name"], event["runId"], _time_of(event))
             return
         query = next((query for query in self._all() if query.run_id == event["runId"]), None)
         if query is None or query.state == FAILED:
@@ -82,14 +82,14 @@ class Queries:
             lines += [f"spark_stream_{key}{{query={label}}} {n}\n" for key, n in figures.items() if n is not None]
         return "".join(sorted(lines))
 
-    def _all(self) -> list[Query]:
+    def _all(self) -> list[QueryLag]:
         return sorted(self.by_name.values(), key=lambda query: query.name)
 
-    def _state(self, query: Query, now: float) -> str:
+    def _state(self, query: QueryLag, now: float) -> str:
         return BEHIND if query.state == RUNNING and now - query.caught_up_at > self.max_lag_seconds else query.state
 
 
-def _record_trigger(query: Query, event: dict[str, Any]) -> None:
+def _record_trigger(query: QueryLag, event: dict[str, Any]) -> None:
     """Take a batch, or a trigger that found no new data."""
     sources = event.get("sources", [])
     query.state = RUNNING
