@@ -14,6 +14,7 @@ AREAS = {
     "recovery": "A lost portal, killed operations, and outages of the API server",
     "valkey": "Valkey alone, with sentinels and in cluster mode, and its conformance",
     "kafka": "Kafka: upgrades, lost disks, scaling, TLS and users",
+    "kafka-topics": "Kafka's topics, records, offsets and lag, and its growth from one broker",
     "cassandra": "Cassandra: upgrades, lost disks, growth and released charts",
     "object-store": "The object store: upgrades, lost nodes, scaling, and its conformance",
     "engines": "MariaDB, NATS and RabbitMQ, Cassandra's guards, and the engines' probes",

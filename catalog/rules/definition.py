@@ -39,6 +39,7 @@ NEEDED_VALUES = {
     "users": ("users", "logins", "auth.username", "auth.loginPasswords"),
     "public": ("service.type", "service.allowedAddresses", "tls.enabled", "tls.required", "tls.hosts"),
     "ownLogins": ("bindings",),
+    "topics": ("topics.declared", "backup.topics"),
 }
 NAMING_VALUES = (
     "scaling", "guards", "volumes", "upgrades", "costs", "procedures", "consoles", "clients", "endpoints", "pages",

@@ -48,11 +48,19 @@ def refusals(
         before, after = find(present, guard["path"], _MISSING), find(new, guard["path"], _MISSING)
         if before is _MISSING or before == after:
             continue
+        if "below" in guard and _amount(after) >= _amount(guard["below"]):
+            continue
         if _broken(guard["rule"], before, None if after is _MISSING else after):
             what = f"{guard['path']}: {_shown(before)} → {_shown(after)}. "
             detail = what + guard.get("reason", "")
             found.append(GuardRefusal(f"guard.{guard['rule']}", guard["path"], detail, guard.get("way", "")))
     return found
+
+
+def kept(guards: Sequence[Mapping[str, Any]], old: Mapping[str, Any], new: Mapping[str, Any]) -> dict[str, Any]:
+    """Return, by path, the old values that stay in place of a plan's because their guard has `overridesPlans`."""
+    overriding = [guard for guard in guards if guard.get("overridesPlans")]
+    return {refusal.path: find(old, refusal.path) for refusal in refusals(overriding, old, new)}
 
 
 def _shown(value: Any) -> str:

@@ -45,8 +45,9 @@ def management_of(
 def _refused_changes(definition: Mapping[str, Any], plans: Mapping[str, Mapping[str, Any]]) -> dict[str, list[str]]:
     """Return, for each plan that has any, the later plans to which a guard refuses the change."""
     refused: dict[str, list[str]] = {}
+    refusing = [guard for guard in definition.get("guards") or [] if not guard.get("overridesPlans")]
     for earlier, later in combinations(list(plans)[:MAX_COMPARED_PLANS], 2):
-        if guards.refusals(definition.get("guards") or [], plans[earlier], plans[later]):
+        if guards.refusals(refusing, plans[earlier], plans[later]):
             refused.setdefault(earlier, []).append(later)
     return refused
 

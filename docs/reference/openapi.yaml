@@ -6378,10 +6378,13 @@ paths:
           - change
           - change_copies
           - change_stack
+          - change_topic
           - check_import
           - copy_environment
+          - create_topic
           - delete_database
           - delete_scratch
+          - delete_topic
           - delete_volume
           - deploy_environment
           - drill
@@ -6410,7 +6413,9 @@ paths:
           - remove_sample
           - reopen_source
           - replace_credential
+          - reset_offsets
           - restart
+          - restore_topic
           - resume
           - retry
           - rollback
@@ -6511,10 +6516,13 @@ paths:
           - change
           - change_copies
           - change_stack
+          - change_topic
           - check_import
           - copy_environment
+          - create_topic
           - delete_database
           - delete_scratch
+          - delete_topic
           - delete_volume
           - deploy_environment
           - drill
@@ -6543,7 +6551,9 @@ paths:
           - remove_sample
           - reopen_source
           - replace_credential
+          - reset_offsets
           - restart
+          - restore_topic
           - resume
           - retry
           - rollback
@@ -15831,6 +15841,311 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/topics/:
+    post:
+      operationId: topics_create
+      description: Return the operation that creates it.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - logins
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/CreateTopicRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/topics/change/:
+    post:
+      operationId: topics_change
+      description: Return the operation that changes its settings and adds partitions.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - logins
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ChangeTopicRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/topics/delete/:
+    post:
+      operationId: topics_delete
+      description: Return the operation that takes a backup and deletes it.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - logins
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/DeleteTopicRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/topics/records/:
+    get:
+      operationId: topics_records
+      description: Return them to those who may reveal credentials. Each read is in
+        the audit trail.
+      parameters:
+      - in: query
+        name: count
+        schema:
+          type: integer
+          maximum: 20
+          minimum: 1
+          default: 10
+        description: For each partition.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: query
+        name: name
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 249
+          pattern: ^(?!__)[A-Za-z0-9._-]+$
+        required: true
+      - in: query
+        name: partition
+        schema:
+          type: integer
+          maximum: 1000000
+          minimum: 0
+          nullable: true
+      tags:
+      - logins
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/TopicRecords'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/topics/reset-offsets/:
+    post:
+      operationId: topics_reset_offsets
+      description: Return the operation that resets them; it fails while the group
+        has consumers.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - logins
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ResetOffsetsRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/topics/restore/:
+    post:
+      operationId: topics_restore
+      description: Return the operation that imports its settings and records into
+        a new topic.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - logins
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/RestoreTopicRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/uninstall/:
     get:
       operationId: services_removal
@@ -19056,6 +19371,32 @@ components:
           maxItems: 1000
       minProperties: 1
       additionalProperties: false
+    ChangeTopicRequest:
+      type: object
+      description: What changes about a topic. Partitions can only be added.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 249
+          pattern: ^(?!__)[A-Za-z0-9._-]+$
+        partitions:
+          type: integer
+          maximum: 1000
+          minimum: 1
+          nullable: true
+        settings:
+          type: object
+          additionalProperties:
+            type: string
+            nullable: true
+            minLength: 1
+            maxLength: 1000
+            pattern: ^[!-\[\]-~]+$
+          description: null removes one.
+      required:
+      - name
+      additionalProperties: false
     ChangedMeanwhile:
       type: object
       description: The error for a change to a service that was modified since the
@@ -20458,6 +20799,31 @@ components:
       required:
       - cluster
       additionalProperties: false
+    CreateTopicRequest:
+      type: object
+      description: A new topic. It has the service's default number of replicas.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 249
+          pattern: ^(?!__)[A-Za-z0-9._-]+$
+        partitions:
+          type: integer
+          maximum: 1000
+          minimum: 1
+          nullable: true
+        settings:
+          type: object
+          additionalProperties:
+            type: string
+            minLength: 1
+            maxLength: 1000
+            pattern: ^[!-\[\]-~]+$
+          description: Such as retention.ms.
+      required:
+      - name
+      additionalProperties: false
     CreateUserRequest:
       type: object
       description: A new user.
@@ -20600,6 +20966,26 @@ components:
           default: ''
           description: Its name, typed again.
           maxLength: 63
+        skip_backup:
+          type: boolean
+          default: false
+      required:
+      - name
+      additionalProperties: false
+    DeleteTopicRequest:
+      type: object
+      description: The deletion of a topic.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 249
+          pattern: ^(?!__)[A-Za-z0-9._-]+$
+        confirm:
+          type: string
+          default: ''
+          description: Its name, typed again.
+          maxLength: 249
         skip_backup:
           type: boolean
           default: false
@@ -29154,6 +29540,35 @@ components:
       required:
       - email
       additionalProperties: false
+    ResetOffsetsRequest:
+      type: object
+      description: 'Where a consumer group goes on: in one partition, or by default
+        in all.'
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 249
+          pattern: ^(?!__)[A-Za-z0-9._-]+$
+        group:
+          type: string
+          minLength: 1
+          maxLength: 249
+        to:
+          type: string
+          minLength: 1
+          description: Write earliest, latest, an offset, or a time such as 2027-01-31T12:00:00Z.
+          maxLength: 40
+        partition:
+          type: integer
+          maximum: 1000000
+          minimum: 0
+          nullable: true
+      required:
+      - group
+      - name
+      - to
+      additionalProperties: false
     ResetPasswordRequest:
       type: object
       description: A reset link and the new password.
@@ -29238,6 +29653,29 @@ components:
       required:
       - notes
       - replaced
+    RestoreTopicRequest:
+      type: object
+      description: A topic of a backup, and a name that no topic has now.
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 249
+          pattern: ^(?!__)[A-Za-z0-9._-]+$
+        new_name:
+          type: string
+          minLength: 1
+          maxLength: 249
+          pattern: ^(?!__)[A-Za-z0-9._-]+$
+        at:
+          type: string
+          format: date-time
+          nullable: true
+          description: The newest backup up to this time.
+      required:
+      - name
+      - new_name
+      additionalProperties: false
     RestoreWindow:
       type: object
       description: A span of time to any moment of which an archive can be restored.
@@ -30849,12 +31287,16 @@ components:
           items:
             type: string
           description: Those in the values, main one first.
+        has_topics:
+          type: boolean
+          description: Its topics can be created, changed and deleted now.
         after_leak:
           type: string
           description: What to know when everything is rotated.
       required:
       - after_leak
       - databases
+      - has_topics
       - levels
       - options
       - refusal
@@ -32607,6 +33049,47 @@ components:
           nullable: true
           default: 90
       additionalProperties: false
+    TopicRecord:
+      type: object
+      description: A record, with the first 2000 bytes of its key and value. Bytes
+        that are not text are escaped.
+      properties:
+        partition:
+          type: integer
+        offset:
+          type: integer
+        at:
+          type: string
+          format: date-time
+          nullable: true
+        key:
+          type: string
+          nullable: true
+        value:
+          type: string
+          nullable: true
+      required:
+      - at
+      - key
+      - offset
+      - partition
+      - value
+    TopicRecords:
+      type: object
+      description: The latest committed records, the newest first.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/TopicRecord'
+        unread_partitions:
+          type: array
+          items:
+            type: integer
+          description: Ask for them one by one.
+      required:
+      - results
+      - unread_partitions
     Totals:
       type: object
       description: The sums over the nodes that ordinary pods may use.

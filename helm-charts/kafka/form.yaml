@@ -1,5 +1,5 @@
 title: Apache Kafka
-optional: [logins, service]
+optional: [logins, service, reassignment, lagExporter]
 properties:
   serverVersion:
     use: version
@@ -17,7 +17,7 @@ properties:
   controllers:
     type: integer
     title: Dedicated controllers
-    description: "0: the brokers, 1 or 3 of them, also act as controllers. 3 or 5: that many additional controller-only pods, for 3 or more brokers."
+    description: "0: the first three brokers also act as controllers. 3 or 5: that many additional controller-only pods, for 3 or more brokers."
     enum: [0, 3, 5]
     form: {group: Basics, showIf: {path: replicas, above: 2}, keepIfSet: true}
   auth:
@@ -174,6 +174,7 @@ properties:
   backup:
     type: object
     title: Backups
+    optional: [image]
     properties:
       records:
         type: boolean
@@ -194,6 +195,13 @@ properties:
         description: Backups and restores fetch Kafka's Python client from here. PyPI or a mirror of it.
         pattern: ^https?://[A-Za-z0-9][A-Za-z0-9.:/_+~-]*$
         words: an address without a password, such as https://pypi.org/simple
+        form: {group: Storage, level: advanced, showIf: {path: backup.records, equals: true}}
+      image:
+        type: string
+        title: Image with the client
+        description: An image with Python and confluent-kafka. Backups and restores then need no package index.
+        pattern: ^$|^[a-z0-9][A-Za-z0-9.:/_@-]{0,299}$
+        words: an image with its tag, such as registry.example.org/kafka-client:1
         form: {group: Storage, level: advanced, showIf: {path: backup.records, equals: true}}
   external:
     type: object
@@ -249,6 +257,22 @@ properties:
           resources: {use: resources, title: Resources of the comparison, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
           image: {use: otherImage, title: Python image}
   metrics: {use: jmxMetrics}
+  lagExporter:
+    type: object
+    title: Exporter of the consumer lag
+    properties:
+      resources: {use: resources, title: Resources of the lag exporter, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
+  reassignment:
+    type: object
+    title: Partition reassignment
+    properties:
+      bytesPerSecond:
+        type: integer
+        title: Reassignment throttle
+        description: Bytes per second at which each broker copies partitions for scaling and rebalancing. Keep it well above what producers write.
+        minimum: 1024
+        maximum: 1000000000000
+        form: {group: Advanced}
   scaleIn: {use: scaleIn}
   service:
     use: publicService

@@ -12,9 +12,7 @@ links:
 maintainer: Anywhere
 unmanaged:
   rotation: With the mechanism PLAIN, that of the main user restarts the brokers. The password between the brokers stays.
-  rebuild: Not built yet for Standard and Large, whose controllers are dedicated. Three brokers that are their own controllers can be rebuilt.
-  growth: Small can scale to three brokers, but cannot change to a plan with dedicated controllers yet.
-  upkeep: Not built yet. Once you will not roll an upgrade back, raise the metadata version with kafka-features.sh.
+  growth: A Kafka that began as Small gets no dedicated controllers. Its first three brokers stay its controllers, of which it can lose one.
   comparedRestore: Compacted topics are left out of the figure. Without backup.records, only the topics are counted.
 profile: server
 server: {holds: topics, member: broker}
@@ -26,7 +24,7 @@ requires:
   kubernetes: ">=1.29.0-0"
   storage: true
   downloads:
-    - when: {path: backup.records, equals: true}
+    - when: [{path: backup.records, equals: true}, {path: backup.image, equals: ""}]
       path: backup.index
       text: Each backup and each restore fetches Kafka's Python client, and fails without it.
     - when: {path: standby.follow, equals: true}
@@ -38,6 +36,7 @@ creates:
   - 2 Services, one for clients and a headless one, which is kept when the service is uninstalled
   - 2 Secrets, one with the passwords and one for applications to bind to, and one for each user you declare
   - 1 Job that creates the topics and users you declare
+  - With metrics, 1 Deployment that exports the consumer lag
   - 1 ConfigMap, and a PodDisruptionBudget and a NetworkPolicy for each kind of pod
 nodes:
   - component: server
@@ -53,17 +52,21 @@ nodes:
     role: {command: [bash, /etc/kafka/settings/role.sh]}
     lag: {command: [bash, /etc/kafka/settings/role.sh, lag], unit: records}
   - {component: mirror, title: Mirror, workload: "{fullname}-mirror", container: compare}
+  - {component: lag, title: Lag exporter, workload: "{fullname}-lag", container: lag}
 scaling:
   - component: server
     title: Brokers
     path: replicas
-    when: {path: controllers, equals: 0}
+    when: {path: replicas, equals: 1}
     minimum: 1
     maximum: 3
     allowed: [1, 3]
-    out: free
+    out: guided
     in: refused
     reason: Kafka stores replicas on every broker, and brokers that are also controllers need a majority. The data on the removed brokers would be lost.
+    afterOut: &afterOut
+      - &replicate {title: "Replicate the topics, if it began with one broker", pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, grown, "{replicas}"], timeoutSeconds: 86400}
+      - {title: Rebalance partitions across all brokers, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
   - component: server
     title: Brokers
     path: replicas
@@ -78,17 +81,18 @@ scaling:
     afterIn:
       - {title: Move partitions assigned in the meantime, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, "off", "{replicas}"], timeoutSeconds: 3600}
       - {title: Unregister the removed brokers, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, forget, "{leaving}"], timeoutSeconds: 300}
-    afterOut:
-      - {title: Rebalance partitions across all brokers, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
+      - *replicate  # a growth may have failed for lack of room
+    afterOut: *afterOut
 guards:
   - path: replicas
     rule: no-decrease
-    when: {path: controllers, equals: 0}
+    below: 3
     reason: Kafka stores replicas on every broker, and its controllers need a majority. The data on the removed brokers would be lost.
     way: Install with fewer brokers under another name and copy the topics.
   - path: controllers
     rule: no-change
     when: {path: controllers, equals: 0}
+    overridesPlans: true
     reason: The controllers hold the metadata of all topics. They cannot move between combined and dedicated pods.
     way: Install with the other controllers under another name and copy the topics.
   - path: controllers
@@ -128,13 +132,27 @@ upgrades:
     from: ">=4.2.0 <5.0.0"
     to: ">=4.2.0 <5.0.0"
     how: rolling
-    reason: The brokers restart one at a time. The metadata version is unchanged until you upgrade it with kafka-features.sh.
+    reason: The brokers restart one at a time. The weekly upkeep then raises the metadata version.
 procedures:
   - name: rebalance
     title: Rebalance partitions
     summary: Moves as few replicas as possible so that all brokers hold the same number.
     steps:
       - {title: Rebalance partitions across all brokers, pods: one, component: server, container: kafka, command: [bash, /etc/kafka/settings/move.sh, spread, "{replicas}"], timeoutSeconds: 86400}
+  - name: replicate
+    title: Raise replication
+    summary: Gives each topic three replicas, or as many as it declares. Meanwhile one replica in sync is enough for a write.
+    showIf: {path: replicas, above: 2}
+    steps:
+      - {title: Copy the partitions, pods: one, component: server, container: kafka, command: [bash, /etc/kafka/settings/move.sh, replicate, "{replicas}"], timeoutSeconds: 86400}
+  - name: finalize-upgrade
+    title: Raise the metadata version
+    summary: Turns on the features of the running version. It changes nothing unless Kafka was upgraded to a later series.
+    upkeep: {schedule: "0 4 * * 0"}
+    steps:
+      - {title: Raise the metadata version, pods: one, component: server, container: kafka, command: [bash, /etc/kafka/settings/finalize.sh]}
+topics:
+  command: [bash, /etc/kafka/settings/topics.sh]
 users:
   access: {read: {access: read}, write: {access: write}, owner: {access: owner}}
   options: [topics, groups, transactions, producerByteRate, consumerByteRate]
@@ -177,8 +195,10 @@ volumeBackups:
     hooks:
       script: backup/records.py
       image: docker.io/library/python:3.13-slim
+      imagePath: backup.image
       export: python3 -c "$SCRIPT" export
       import: python3 -c "$SCRIPT" import
+      importTopic: python3 -c "$SCRIPT" import-topic
       count: python3 -c "$SCRIPT" count
       unit: records
   - note: Only topics with their settings, users and ACLs are backed up. Records and consumer offsets are not; that takes backup.records, from version 1.7.0.
@@ -190,9 +210,13 @@ volumeBackups:
       unit: topics
 rebuild:
   - component: server
-    when: [{path: replicas, above: 2}, {path: controllers, equals: 0}]
+    when: {path: replicas, above: 2}
     check:
       - {title: Check that the others lead every partition, pods: one, command: [bash, /etc/kafka/settings/move.sh, check, "{replicas}"]}
+  - component: controller
+    when: {path: controllers, above: 0}
+    check:
+      - {title: Check that the others have a leader, pods: one, command: [bash, /etc/kafka/settings/role.sh, lag]}
 role:
   - {component: server, when: {path: standby.follow, equals: true}}
   - component: server
@@ -212,7 +236,7 @@ role:
     leader: *controller
 failover:
   - {when: {path: replicas, above: 2}, mode: automatic, summary: "Other brokers take over, for topics with more than one replica."}
-  - {mode: none, summary: "One broker. With three, new topics survive the loss of one.", fix: scale}
+  - {mode: none, summary: "One broker. With three, topics survive the loss of one.", fix: scale}
 consoles:
   - name: kafka
     title: Kafka CLI
@@ -260,6 +284,8 @@ costs:
   - {unit: disk, path: controller.persistence.size, times: controllers}
   - {unit: cpu, path: metrics.resources.cpu, times: controllers, when: {path: metrics.enabled, equals: true}}
   - {unit: memory, path: metrics.resources.memory, times: controllers, when: {path: metrics.enabled, equals: true}}
+  - {unit: cpu, path: lagExporter.resources.cpu, when: {path: metrics.enabled, equals: true}}
+  - {unit: memory, path: lagExporter.resources.memory, when: {path: metrics.enabled, equals: true}}
   - {unit: cpu, path: standby.resources.cpu, when: {path: standby.follow, equals: true}}
   - {unit: memory, path: standby.resources.memory, when: {path: standby.follow, equals: true}}
   - {unit: cpu, path: standby.compare.resources.cpu, when: {path: standby.follow, equals: true}}
@@ -305,40 +331,22 @@ probe:
           --max-block-ms 20000 --message-send-max-retries 100 <<<written 2>&1) || fail "take writes"
         said=$(kafka console-consumer --topic $topic --partition 0 --offset earliest --max-messages 1 --timeout-ms 20000 2>&1)
         grep -qx written <<<"$said" || fail "return what was written"
+        if [ -e /var/lib/kafka/data/replicating ] && kafka configs --describe --entity-type brokers --entity-default | grep -q ' min.insync.replicas=1 '; then
+          say "Writes are acknowledged by one replica until the procedure Raise replication has ended."; exit 75
+        fi
         [ ! -e /tmp/run/certificate.failed ] || { say "$HOSTNAME has not loaded its new certificate. Its log says why."; exit 75; }
       - "{release}.{namespace}.svc.{values.clusterDomain}"
       - "{values.auth.mechanism}"
 reports:
   - name: databases
     title: Topics
-    columns: [{title: Name}, {title: Partitions, kind: number}, {title: Replicas, kind: number}]
-    command:
-      - bash
-      - -c
-      - |
-        . /etc/kafka/settings/admin.sh
-        set -o pipefail
-        exec 9>/tmp/run/probe.lock
-        flock 9  # the broker's memory has room for one command
-        kafka topics --describe | sed -nE '/^Topic: __/d; s/^Topic: ([^[:space:]]+).*PartitionCount: ([0-9]+).*ReplicationFactor: ([0-9]+).*/\1 \2 \3/p' |
-          sort | tr ' ' '\t'
+    columns: [{title: Name}, {title: Partitions, kind: number}, {title: Replicas, kind: number}, {title: Settings}]
+    command: [bash, /etc/kafka/settings/topics.sh, list]
   - name: consumer-lag
     title: Consumer lag
     summary: How many records each consumer group has yet to read.
     columns: [{title: Group}, {title: Topic}, {title: Lag, kind: number}, {title: Partitions, kind: number}, {title: With a consumer, kind: number}]
-    command:
-      - bash
-      - -c
-      - |
-        . /etc/kafka/settings/admin.sh
-        set -o pipefail
-        exec 9>/tmp/run/probe.lock
-        flock 9
-        # A group's name may have spaces, so the columns are found by the header.
-        kafka consumer-groups --describe --all-groups | awk '/^GROUP +TOPIC/ {at = index($0, "TOPIC"); next} at && NF > 5 {
-            group = substr($0, 1, at - 1); sub(/ +$/, "", group); split(substr($0, at), cell, " "); if (cell[2] !~ /^[0-9]+$/) next
-            key = group "\t" cell[1]; lag[key] += cell[5]; all[key]++; read[key] += cell[6] != "-"}
-          END {for (key in all) printf "%s\t%.0f\t%d\t%d\n", key, lag[key], all[key], read[key]}' | sort -t $'\t' -k 3nr | sed -n 1,200p
+    command: [bash, /etc/kafka/settings/lag.sh, report]
 credentials: [username, password, bootstrap-servers, security-protocol, sasl-mechanism]
 endpoints:
   - {name: kafka, service: "{fullname}", port: 9092, scope: inside, protocol: tcp, forward: {port: 19092, nodes: replicas}}
@@ -416,4 +424,3 @@ snippets:
   - {id: console, for: cluster, title: Console, language: shell, text: "kafka-console-producer.sh --bootstrap-server {host}:{port} --command-config client.properties --topic NAME"}
 notes: >-
   Clients outside the cluster need Make public, external.enabled or a forwarded port, because Kafka sends them to the address of each broker.
-  After going from one broker to three, the topics that exist keep their one replica.

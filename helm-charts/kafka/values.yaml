@@ -2,8 +2,8 @@
 
 serverVersion: "4.3.2"         # a later series reads the data of an earlier one, not the other way round
 
-replicas: 1                    # brokers: 1 or 3; with dedicated controllers, 3 or more
-controllers: 0                 # 0: the brokers are controllers too. 3 or 5: that many dedicated controllers.
+replicas: 1                    # brokers: 1, or 3 and more
+controllers: 0                 # 0: the first three brokers are controllers too. 3 or 5: that many dedicated controllers.
 controller:                    # size of each dedicated controller
   resources:
     cpu: 100m
@@ -12,6 +12,8 @@ controller:                    # size of each dedicated controller
   persistence:
     size: 2Gi
     storageClass: ""
+reassignment:
+  bytesPerSecond: 52428800     # how fast each broker copies partitions for scaling and rebalancing
 scaleIn:
   confirmed: false             # true: the records of the brokers being removed have been moved off
 
@@ -59,6 +61,7 @@ backup:                        # what the portal's backups have besides topics, 
   records: true                # records and consumer offsets
   topics: ["*"]                # of these topics; * stands for any text
   index: https://pypi.org/simple   # the jobs fetch Kafka's Python client from here, checked by digests
+  image: ""                    # an image with Python and that client; the jobs then need no index
 
 external:                      # for clients outside the cluster: one node port for each broker
   enabled: false
@@ -93,6 +96,9 @@ metrics:
     repository: ""
     tag: "1.5.0"
     digest: ""
+
+lagExporter:                   # with metrics.enabled, a pod that exports the lag of the consumer groups
+  resources: {cpu: 50m, cpuLimit: "", memory: 256Mi}
 
 image:
   registry: docker.io

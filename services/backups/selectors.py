@@ -167,7 +167,10 @@ def declared(service: Service) -> Mapping[str, Any]:
 def hooks_of(service: Service) -> hooks.Hooks:
     """Return the hooks that a person has set, else those of the package; they are empty when files are copied."""
     own = BackupHooks.objects.filter(service=service).first()
-    return own.commands if own else declared(service).get("hooks", {})
+    commands: hooks.Hooks = own.commands if own else declared(service).get("hooks", {})
+    if "imagePath" in commands and (image := find(effective_values.merged_values(service), commands["imagePath"])):
+        return {**commands, "image": image}
+    return commands
 
 
 def describe_hooks(service: Service) -> list[str]:

@@ -140,7 +140,7 @@ def request_database_deletion(service: Service, user: User, *, name: str, confir
     if not skip_backup and not is_backed_up(row):
         raise errors.AccessRefused(errors.NO_BACKUP)
     summary = f"Delete the database {name}" + (", without a backup" if skip_backup else "")
-    return _request(row, user, "delete_database", summary, {"name": name, "skip_backup": skip_backup})
+    return start_access_operation(row, user, "delete_database", summary, {"name": name, "skip_backup": skip_backup})
 
 
 def check_deletable(service: Service, database: str) -> None:
@@ -166,7 +166,9 @@ def request_rotation(
     chosen = known if everything else [name or known[0]]
     _check_storage(row, chosen)
     summary = "Rotate all passwords after a leak" if everything else f"Rotate the password of {chosen[0]}"
-    return _request(row, user, "rotate", summary, {"users": chosen, "is_leak": everything, "overlap": overlap_minutes})
+    return start_access_operation(
+        row, user, "rotate", summary, {"users": chosen, "is_leak": everything, "overlap": overlap_minutes}
+    )
 
 
 def unattended_users(service: Service) -> list[str]:
@@ -178,10 +180,13 @@ def unattended_users(service: Service) -> list[str]:
 def request_scheduled_rotation(service: Service) -> Operation:
     """Return the operation that a schedule starts."""
     given = {"users": unattended_users(_checked(service)), "is_leak": False, "overlap": 0}
-    return _request(service, None, "rotate", "Rotate the passwords of bound services", given)
+    return start_access_operation(service, None, "rotate", "Rotate the passwords of bound services", given)
 
 
-def _request(service: Service, user: User | None, kind: str, summary: str, given: Mapping[str, Any]) -> Operation:
+def start_access_operation(
+    service: Service, user: User | None, kind: str, summary: str, given: Mapping[str, Any]
+) -> Operation:
+    """Return an audited operation that runs beside the service's own; only one of these runs at a time."""
     check_reach(user, service)
     operation = operations.request(
         kind=kind, organization=service.organization, summary=summary, requested_by=user, input=given,

@@ -14,6 +14,6 @@ class LoginsConfig(AppConfig):
         from anywhere.operations.access import PLACED_SUBJECTS
         from services.core.models import Service
         from services.logins import policy  # noqa: F401
-        from services.logins.operations import databases, rotation  # noqa: F401
+        from services.logins.operations import databases, rotation, topics  # noqa: F401
 
         PLACED_SUBJECTS["access"] = Service.objects.all()

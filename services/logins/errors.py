@@ -9,7 +9,7 @@ from anywhere.operations.errors import OperationFailed
 
 NOT_DECLARED = "The portal does not manage the {} of its package."
 NEEDS_UPDATE = "Update it to the latest version of its package first."
-IS_STANDBY = "It is a standby, and has the users and databases of its source."
+IS_STANDBY = "It is a standby, and has the users and data of its source."
 NOT_RUNNING = "It is not running."
 BOTH_WORK = "The former password may still work, and so may the new one. Rotate again to finish."
 HELD_BY_STORAGE = (
@@ -17,6 +17,11 @@ HELD_BY_STORAGE = (
     "Create another user, and give its key to the backup storage. Then rotate or delete the others one by one."
 )
 NO_BACKUP = "Its backups are off, so the data would be lost. Turn them on, or skip the backup (--skip-backup)."
+TOPIC_NOT_IN_BACKUPS = (
+    "Its backups leave out the records of {}, so they would be lost. Include them, or skip the backup (--skip-backup)."
+)
+NO_RECORDS_IN_BACKUPS = "Records are not restored while they are left out of its backups."
+NO_TOPICS_IN_PRACTICE = "A practice cluster runs no server that could have topics."
 
 
 class AccessRefused(ConflictFault):
@@ -45,7 +50,13 @@ def in_use(what: str, names: Iterable[str], way: str) -> AccessRefused:
     return AccessRefused(f"{what} is needed by {', '.join(sorted(names))}. {way}")
 
 
-def not_backed_up(database: str, why: str) -> OperationFailed:
-    """Return the failure of the backup before a database is deleted."""
-    kept = f"The database {database} was not deleted."
+def topic_not_restored(why: str) -> OperationFailed:
+    """Return the failure of the restore of one topic."""
+    kept = "The topics that existed are unchanged. If the import had begun, delete the new one before you try again."
+    return OperationFailed(why, code="backup.restore_failed", title="The backup could not be restored", kept=kept)
+
+
+def not_backed_up(what: str, why: str) -> OperationFailed:
+    """Return the failure of the backup before a database or a topic is deleted."""
+    kept = f"The {what} was not deleted."
     return OperationFailed(why, code="backup.not_taken", title="No backup could be taken first", kept=kept)

@@ -29,10 +29,12 @@ def options(service: Service) -> dict[str, dict[str, Any]]:
 
 
 def why_not(service: Service, part: str = "users") -> str:
-    """Return why the service's users, or its databases, cannot be changed; "" if they can."""
+    """Return why the service's users, databases or topics cannot be changed; "" if they can."""
     if part not in service.version.definition:
         is_offered = part in service_details.definition_with(service, part)
         return errors.NEEDS_UPDATE if is_offered else errors.NOT_DECLARED.format(part)
+    if part == "topics" and service.cluster.is_practice:
+        return errors.NO_TOPICS_IN_PRACTICE
     if effective_values.is_standby(service):
         return errors.IS_STANDBY
     return "" if service.is_running else errors.NOT_RUNNING
@@ -98,6 +100,7 @@ def describe(service: Service) -> dict[str, Any]:
     ]  # fmt: skip
     return {
         "refusal": why_not(service), "results": results, "levels": list(levels), "databases": databases(service),
+        "has_topics": not why_not(service, "topics"),
         "after_leak": declared(service).get("afterLeak", ""),
         "options": [
             {"name": key, "title": schema.get("title", key), "description": schema.get("description", "")}

@@ -202,7 +202,8 @@ def test_alerts_and_panels_do_not_match_the_pods_of_a_release_with_a_longer_name
 def pods_of(chart: Chart, release: str) -> set[str]:
     """Return the names that the pods of a release may have."""
     found = set()
+    metrics = ("--set", "metrics.enabled=true") if "metrics" in default_values(chart.name) else ()
     for file in ("small", "standard"):
-        for item in of_kind(chart.render(chart.path / f"plans/{file}.yaml", release=release), *ENDS):
+        for item in of_kind(chart.render(chart.path / f"plans/{file}.yaml", release=release, more=metrics), *ENDS):
             found.add(item["metadata"]["name"] + ENDS[item["kind"]])
     return found

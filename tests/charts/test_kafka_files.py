@@ -33,7 +33,7 @@ def plan(verb: str, nodes: int, before: Topics, zones: str = "") -> subprocess.C
     awk = shutil.which("awk")
     assert awk, "This test needs awk."
     racks = " ".join(f"{FIRST + number}={zone}" for number, zone in enumerate(zones))
-    settings = [f"first={FIRST}", f"number={nodes}", f"verb={verb}", f"racks={racks}"]
+    settings = [f"first={FIRST}", f"number={nodes}", f"verb={verb}", f"racks={racks}", "declared=once=1 twice=2"]
     command = [awk, *(part for setting in settings for part in ("-v", setting)), "-f", str(PLAN)]
     return subprocess.run(
         command, input="\n".join(lines) + "\n", capture_output=True, text=True, check=False, timeout=20
@@ -97,6 +97,16 @@ def test_nodes_that_leave_keep_nothing_and_nothing_else_moves(partitions: int, o
     gone = set(range(FIRST + new, FIRST + old))
     assert all(len(set(ids)) == len(ids) == 3 and gone.isdisjoint(ids) for ids in then)
     assert moves(before, then) == sum(node in gone for ids in before for node in ids)
+
+
+@pytest.mark.parametrize(("nodes", "zones"), [(3, ""), (3, "aab"), (6, "abcabc")])
+def test_the_topics_of_one_node_get_three_replicas_or_those_declared(nodes: int, zones: str) -> None:
+    then = all_after("replicate", nodes, {name: circle(6, 1, 1) for name in ("orders", "once", "twice")}, zones)
+    for name, replicas in (("orders", 3), ("once", 1), ("twice", 2)):
+        assert all(len(set(ids)) == len(ids) == replicas and FIRST in ids for ids in then[name])
+    assert max(Counter(ids[0] for ids in then["orders"]).values()) <= 2
+    assert all({zones[node - FIRST] for node in ids} == set(zones) for ids in then["orders"] if zones)
+    assert all_after("replicate", nodes, then, zones) == then
 
 
 def test_a_balanced_assignment_is_unchanged() -> None:

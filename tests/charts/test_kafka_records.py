@@ -1,6 +1,7 @@
 """Kafka's backup script: what it refuses as incomplete, and the retention that it gives restored records."""
 
 import importlib
+import io
 import struct
 import subprocess
 import sys
@@ -59,3 +60,21 @@ def test_a_limit_is_raised_only_where_it_would_delete_records(records, policy, m
 def test_a_partition_that_lacks_restored_records_fails(records, bounds, arrived):
     with pytest.raises(records.ImportFault, match=f"partition 3 has {arrived} of the backup's 20 records"):
         records.compare(SimpleNamespace(bounds=lambda *_: bounds), "orders", {3: range(10, 30)})
+
+
+def test_one_topic_is_read_without_the_groups_and_acls(records):
+    stream = b"acl\tTOPIC\torders\n" + PARTITION.replace(b"orders", b"other") + b"offset\torders\t1\t\n" + PARTITION
+    reader = records.TopicReader(io.BytesIO(stream), "orders", "again", set)
+    lines = [(fields, len(list(reader.records)) if fields[0] == "records" else 0) for fields in reader.lines()]
+    assert lines == [(["topic", "again", "1", "1"], 0), (["records", "again", "0"], 2)]
+
+
+@pytest.mark.parametrize(("topic", "words"), [("logs", "the settings, but not the records"), ("gone", "no topic")])
+def test_a_topic_whose_records_are_not_in_the_backup_is_not_created(records, topic, words):
+    with pytest.raises(SystemExit, match=words):
+        next(records.TopicReader(io.BytesIO(b"topic\tlogs\t1\t1\n" + PARTITION), topic, "again", set).lines())
+
+
+def test_a_topic_that_was_created_meanwhile_is_left_alone(records):
+    with pytest.raises(SystemExit, match="The topic again exists"):
+        next(records.TopicReader(io.BytesIO(PARTITION), "orders", "again", [{"again"}, set()].pop).lines())

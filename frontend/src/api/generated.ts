@@ -4974,6 +4974,108 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/services/{id}/topics/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that creates it. */
+        post: operations["topics_create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/topics/change/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that changes its settings and adds partitions. */
+        post: operations["topics_change"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/topics/delete/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that takes a backup and deletes it. */
+        post: operations["topics_delete"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/topics/records/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return them to those who may reveal credentials. Each read is in the audit trail. */
+        get: operations["topics_records"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/topics/reset-offsets/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that resets them; it fails while the group has consumers. */
+        post: operations["topics_reset_offsets"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/topics/restore/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that imports its settings and records into a new topic. */
+        post: operations["topics_restore"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/services/{id}/uninstall/": {
         parameters: {
             query?: never;
@@ -6162,6 +6264,15 @@ export interface components {
             role?: components["schemas"]["RoleEnum"];
             members?: string[];
         };
+        /** @description What changes about a topic. Partitions can only be added. */
+        ChangeTopicRequest: {
+            name: string;
+            partitions?: number | null;
+            /** @description null removes one. */
+            settings?: {
+                [key: string]: string | null;
+            };
+        };
         /** @description The error for a change to a service that was modified since the client read it, with the edits made since. */
         ChangedMeanwhile: {
             type: string;
@@ -6683,6 +6794,15 @@ export interface components {
             name?: string;
             namespace?: string;
         };
+        /** @description A new topic. It has the service's default number of replicas. */
+        CreateTopicRequest: {
+            name: string;
+            partitions?: number | null;
+            /** @description Such as retention.ms. */
+            settings?: {
+                [key: string]: string;
+            };
+        };
         /** @description A new user. */
         CreateUserRequest: {
             name: string;
@@ -6747,6 +6867,17 @@ export interface components {
         };
         /** @description The deletion of a database. */
         DeleteDatabaseRequest: {
+            name: string;
+            /**
+             * @description Its name, typed again.
+             * @default
+             */
+            confirm?: string;
+            /** @default false */
+            skip_backup?: boolean;
+        };
+        /** @description The deletion of a topic. */
+        DeleteTopicRequest: {
             name: string;
             /**
              * @description Its name, typed again.
@@ -10198,6 +10329,14 @@ export interface components {
         ResetMailRequest: {
             email: string;
         };
+        /** @description Where a consumer group goes on: in one partition, or by default in all. */
+        ResetOffsetsRequest: {
+            name: string;
+            group: string;
+            /** @description Write earliest, latest, an offset, or a time such as 2027-01-31T12:00:00Z. */
+            to: string;
+            partition?: number | null;
+        };
         /** @description A reset link and the new password. */
         ResetPasswordRequest: {
             /** @description The part of the link after `#`. */
@@ -10235,6 +10374,16 @@ export interface components {
             replaced: components["schemas"]["ReplacedValue"][];
             /** @description What its data lacks, and what both share. */
             notes: string[];
+        };
+        /** @description A topic of a backup, and a name that no topic has now. */
+        RestoreTopicRequest: {
+            name: string;
+            new_name: string;
+            /**
+             * Format: date-time
+             * @description The newest backup up to this time.
+             */
+            at?: string | null;
         };
         /** @description A span of time to any moment of which an archive can be restored. The last one ends at its latest check. */
         RestoreWindow: {
@@ -10872,6 +11021,8 @@ export interface components {
             options: components["schemas"]["UserOption"][];
             /** @description Those in the values, main one first. */
             databases: string[];
+            /** @description Its topics can be created, changed and deleted now. */
+            has_topics: boolean;
             /** @description What to know when everything is rotated. */
             after_leak: string;
         };
@@ -11564,6 +11715,21 @@ export interface components {
             name?: string;
             /** @default 90 */
             expires_in_days?: number | null;
+        };
+        /** @description A record, with the first 2000 bytes of its key and value. Bytes that are not text are escaped. */
+        TopicRecord: {
+            partition: number;
+            offset: number;
+            /** Format: date-time */
+            at: string | null;
+            key: string | null;
+            value: string | null;
+        };
+        /** @description The latest committed records, the newest first. */
+        TopicRecords: {
+            results: components["schemas"]["TopicRecord"][];
+            /** @description Ask for them one by one. */
+            unread_partitions: number[];
         };
         /** @description The sums over the nodes that ordinary pods may use. */
         Totals: {
@@ -17702,7 +17868,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "cancel_import" | "change" | "change_copies" | "change_stack" | "check_import" | "copy_environment" | "delete_database" | "delete_scratch" | "delete_volume" | "deploy_environment" | "drill" | "end_share" | "finish" | "finish_import" | "freeze_model" | "furnish_sample" | "heal" | "import" | "install" | "install_stack" | "make_public" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "remove_environment" | "remove_sample" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "rotate" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
+                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "cancel_import" | "change" | "change_copies" | "change_stack" | "change_topic" | "check_import" | "copy_environment" | "create_topic" | "delete_database" | "delete_scratch" | "delete_topic" | "delete_volume" | "deploy_environment" | "drill" | "end_share" | "finish" | "finish_import" | "freeze_model" | "furnish_sample" | "heal" | "import" | "install" | "install_stack" | "make_public" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "remove_environment" | "remove_sample" | "reopen_source" | "replace_credential" | "reset_offsets" | "restart" | "restore_topic" | "resume" | "retry" | "rollback" | "rotate" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -17746,7 +17912,7 @@ export interface operations {
                 cluster?: string;
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "cancel_import" | "change" | "change_copies" | "change_stack" | "check_import" | "copy_environment" | "delete_database" | "delete_scratch" | "delete_volume" | "deploy_environment" | "drill" | "end_share" | "finish" | "finish_import" | "freeze_model" | "furnish_sample" | "heal" | "import" | "install" | "install_stack" | "make_public" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "remove_environment" | "remove_sample" | "reopen_source" | "replace_credential" | "restart" | "resume" | "retry" | "rollback" | "rotate" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
+                kind?: "accept_share" | "adopt" | "apply_set" | "autoscale" | "back_up" | "build_model" | "cancel_import" | "change" | "change_copies" | "change_stack" | "change_topic" | "check_import" | "copy_environment" | "create_topic" | "delete_database" | "delete_scratch" | "delete_topic" | "delete_volume" | "deploy_environment" | "drill" | "end_share" | "finish" | "finish_import" | "freeze_model" | "furnish_sample" | "heal" | "import" | "install" | "install_stack" | "make_public" | "move" | "prepare_share" | "probe" | "procedure" | "promote_standby" | "publish" | "recover_backups" | "refresh" | "refresh_repository" | "register" | "remove" | "remove_environment" | "remove_sample" | "reopen_source" | "replace_credential" | "reset_offsets" | "restart" | "restore_topic" | "resume" | "retry" | "rollback" | "rotate" | "scale" | "set_backup_storage" | "start_run" | "stop_run" | "suspend" | "test" | "undo_copies" | "uninstall" | "uninstall_stack" | "verify_cluster";
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
                 /** @description An id or a name. */
@@ -25434,6 +25600,236 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Timeline"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    topics_create: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateTopicRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    topics_change: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChangeTopicRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    topics_delete: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DeleteTopicRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    topics_records: {
+        parameters: {
+            query: {
+                /** @description For each partition. */
+                count?: number;
+                name: string;
+                partition?: number | null;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TopicRecords"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    topics_reset_offsets: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ResetOffsetsRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    topics_restore: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RestoreTopicRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -73,6 +73,36 @@ export const operationVerbs = {
     undone: 'still has the database',
     noun: 'Delete a database',
   },
+  create_topic: {
+    doing: 'Creating a topic in',
+    done: 'has the new topic',
+    undone: 'did not create the topic',
+    noun: 'Create a topic',
+  },
+  change_topic: {
+    doing: 'Changing a topic of',
+    done: 'has changed the topic',
+    undone: 'did not finish changing the topic',
+    noun: 'Change a topic',
+  },
+  delete_topic: {
+    doing: 'Deleting a topic of',
+    done: 'no longer has the topic',
+    undone: 'still has the topic',
+    noun: 'Delete a topic',
+  },
+  restore_topic: {
+    doing: 'Restoring a topic of',
+    done: 'has the restored topic',
+    undone: 'did not restore the topic',
+    noun: 'Restore a topic',
+  },
+  reset_offsets: {
+    doing: 'Resetting offsets in',
+    done: 'has the new offsets',
+    undone: 'did not reset the offsets',
+    noun: 'Reset offsets',
+  },
   make_public: { doing: 'Opening', done: 'is public', undone: 'has no verified public address', noun: 'Make public' },
   check_import: {
     doing: 'Checking the source for',

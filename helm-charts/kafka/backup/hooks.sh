@@ -43,7 +43,7 @@ if [ "$1" = export ]; then
   kafka configs --describe --entity-type topics >/tmp/run/settings
   awk 'FILENAME ~ /settings$/ {
          if (/^Dynamic configs for topic /) topic = $5
-         else if (sub(/ sensitive=.*/, "")) { sub(/^ +/, ""); settings[topic] = settings[topic] "\t" $0 }
+         else if (!/throttled\.replicas=/ && sub(/ sensitive=.*/, "")) { sub(/^ +/, ""); settings[topic] = settings[topic] "\t" $0 }
          next
        }
        {print "topic\t" $0 settings[$1]}' /tmp/run/settings /tmp/run/topics | sort

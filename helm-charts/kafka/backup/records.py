@@ -1,6 +1,8 @@
 """records.py export | import | count: topics with their records and the offsets of consumer groups, users and ACLs.
 
-The stream begins with the lines `taken MILLISECONDS` and `format 2`, and those of hooks.sh. After a topic may come
+`records.py import-topic TOPIC NEW-NAME` imports only the settings and records of one topic.
+
+The stream begins with `taken MILLISECONDS`, `format 2`, `brokers N`, and the lines of hooks.sh. After a topic may come
 `inherited TOPIC SETTING=VALUE…`. Each partition follows as its lines `offset GROUP OFFSET METADATA`, a line
 `records TOPIC PARTITION`, and its committed records in binary. The last line is `end NUMBER-OF-RECORDS`.
 Streams without `format` have no such end, and are imported too.
@@ -15,12 +17,13 @@ import subprocess
 import sys
 import time
 from collections import Counter, defaultdict, deque
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from concurrent.futures import Future
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
 from importlib import import_module
+from importlib.util import find_spec
 from pathlib import Path
 from typing import Any, BinaryIO
 from urllib.parse import quote, unquote, urlsplit
@@ -56,6 +59,8 @@ Record = tuple[int, int, bytes | None, bytes | None, list[tuple[str, bytes | Non
 
 def fetch_client() -> None:
     """Install the client, checked against its digest: the image of Kafka has none that can be scripted."""
+    if find_spec("confluent_kafka"):  # the image of backup.image has it
+        return
     index = json.loads((SETTINGS / "backup.json").read_text())["index"]
     PACKAGES.mkdir(exist_ok=True)
     (pinned := PACKAGES / "requirements.txt").write_text(CLIENT)
@@ -67,7 +72,7 @@ def fetch_client() -> None:
     if subprocess.run([*pip, "--target", PACKAGES, "-r", pinned], capture_output=True, check=False).returncode:
         sys.exit(
             f"Kafka's Python client could not be fetched from {index}. Set backup.index to a mirror of PyPI, "
-            "or turn backup.records off to go on without records."
+            "set backup.image to an image that has it, or turn backup.records off to go on without records."
         )
     sys.path.insert(0, str(PACKAGES))
 
@@ -225,6 +230,7 @@ def export(brokers: Brokers, out: BinaryIO) -> None:
     write_line(out, "# Kafka with its records")
     write_line(out, "taken", int(time.time() * 1000))
     write_line(out, "format", 2)
+    write_line(out, "brokers", len(brokers.admin.list_topics(timeout=SECONDS).brokers))
     topics = brokers.topics()
     compacted = write_topics(brokers, topics, out)
     write_access(brokers, out)
@@ -258,6 +264,8 @@ def write_topics(brokers: Brokers, topics: Mapping[str, Any], out: BinaryIO) -> 
     for name, topic in topics.items():
         settings, own, inherited = brokers.settings(name), [], []
         for key, entry in sorted(settings.items()):
+            if key.endswith(".throttled.replicas"):  # of a reassignment in progress
+                continue
             if entry.source == source.DYNAMIC_TOPIC_CONFIG.value:
                 own.append(f"{key}={entry.value}")
             elif entry.source in of_brokers and key != "min.insync.replicas":  # the chart sets that one
@@ -369,13 +377,41 @@ class BackupReader:
             yield record
 
 
+class TopicReader(BackupReader):
+    """One topic of a stream, under another name."""
+
+    def __init__(self, stream: BinaryIO, topic: str, name: str, existing: Callable[[], Container[str]]) -> None:
+        super().__init__(stream)
+        self.topic, self.name, self.existing = topic, name, existing
+
+    def _check_name(self) -> None:
+        if self.name in self.existing():
+            sys.exit(f"The topic {self.name} exists, and nothing was imported. Choose another name.")
+
+    def lines(self) -> Iterator[list[str]]:
+        """Yield the lines of the topic; exit unless the backup has its records."""
+        self._check_name()
+        held, has_records = list[list[str]](), False
+        for kind, *fields in super().lines():
+            if kind in ("taken", "brokers"):
+                yield [kind, *fields]
+            elif kind in ("topic", "inherited", "records") and fields[0] == self.topic:
+                held.append([kind, self.name, *fields[1:]])
+                if kind == "records":
+                    if not has_records:
+                        self._check_name()  # reading up to here may have taken hours
+                    yield from held
+                    held, has_records = [], True
+        if not has_records:
+            sys.exit(f"The backup has {'the settings, but not the records, of' if held else 'no topic'} {self.topic}.")
+
+
 def create_topic(brokers: Brokers, name: str, partitions: int, replicas: int) -> None:
     """Create a topic, or add what it lacks of its partitions."""
     cluster = brokers.admin.list_topics(timeout=SECONDS)
     if name not in cluster.topics:
-        results(
-            brokers.admin.create_topics([brokers.api.NewTopic(name, partitions, min(replicas, len(cluster.brokers)))])
-        )
+        most = brokers.backup.get("brokers", len(cluster.brokers))  # also those that are away; earlier charts lack it
+        results(brokers.admin.create_topics([brokers.api.NewTopic(name, partitions, min(replicas, most))]))
     elif len(cluster.topics[name].partitions) < partitions:
         results(brokers.admin.create_partitions([brokers.api.NewPartitions(name, partitions)]))
 
@@ -415,8 +451,8 @@ class RecordImport:
         self.topics, self.problems, self.users = dict[str, RestoredTopic](), dict[str, str](), set[str]()
         self.began = self.taken = int(time.time() * 1000)
 
-    def run(self, backup: BackupReader) -> None:
-        """Create what is missing, append the records, commit the offsets of the groups, and compare."""
+    def run(self, backup: BackupReader) -> int:
+        """Create what is missing, append the records, commit the groups' offsets, compare, and return the count."""
         try:
             self.load(backup)
         finally:
@@ -432,7 +468,7 @@ class RecordImport:
             more = f" So have {len(others)} more, such as {others[0][0]}." if others else ""
             sys.exit(f"{name} has failed: {problem}.{more} The rest is restored.")
         self.report(raised)
-        print(f"Topics, users, ACLs and consumer offsets are restored. Kafka has all {backup.count} records.")
+        return sum(len(span) for topic in self.topics.values() for span in topic.offsets.values())
 
     @contextmanager
     def attempt(self, name: str) -> Iterator[None]:
@@ -446,17 +482,19 @@ class RecordImport:
 
     def load(self, backup: BackupReader) -> None:
         """Apply the lines of a backup."""
-        brokers, groups = self.brokers, list[GroupOffset]()
+        brokers, groups, least_replicas = self.brokers, list[GroupOffset](), 1
         for kind, *fields in backup.lines():
             if kind == "topic":
                 self.topics[fields[0]] = RestoredTopic(dict(setting.split("=", 1) for setting in fields[3:]))
                 with self.attempt(fields[0]):
-                    retried(create_topic, brokers, fields[0], int(fields[1]), int(fields[2]))
+                    retried(create_topic, brokers, fields[0], int(fields[1]), max(int(fields[2]), least_replicas))
                     retried(brokers.configure, fields[0], self.topics[fields[0]].own | ACCEPTING)
             elif kind == "inherited":
                 self.topics[fields[0]].inherited = dict(setting.split("=", 1) for setting in fields[1:])
             elif kind == "taken":
                 self.taken = int(fields[0])
+            elif [kind, *fields] == ["brokers", "1"]:  # its topics could not have more replicas
+                least_replicas = 3
             elif kind == "user":
                 self.users.add(fields[0])
             elif kind == "acl":
@@ -598,7 +636,7 @@ def commit(brokers: Brokers, group: str, partitions: list[Any]) -> None:
             raise brokers.kafka.KafkaException(one.error)
 
 
-def main(action: str) -> None:
+def main(action: str, *names: str) -> None:
     """Run a hook."""
     with open(0, "rb", 2**20) as stream, open(1, "wb", 2**20, closefd=False) as out:
         backup = BackupReader(stream)
@@ -611,11 +649,16 @@ def main(action: str) -> None:
         try:
             if action == "export":
                 export(brokers, out)
+            elif action == "import-topic":
+                topic, name = names
+                count = RecordImport(brokers).run(TopicReader(stream, topic, name, brokers.topics))
+                print(f"{name} has all {count} records.")
             else:
-                RecordImport(brokers).run(backup)
+                count = RecordImport(brokers).run(backup)
+                print(f"Topics, users, ACLs and consumer offsets are restored. Kafka has all {count} records.")
         except brokers.kafka.KafkaException as error:
             sys.exit(f"Kafka refused the {action}: {error.args[0].str()}")
 
 
 if __name__ == "__main__":
-    main(sys.argv[1])
+    main(*sys.argv[1:])

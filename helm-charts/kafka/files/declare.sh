@@ -12,14 +12,12 @@
 #   user/LOGIN | quota/LOGIN/NAME | setting/TOPIC/NAME | acl/RESOURCE-TYPE/NAME/PATTERN/PRINCIPAL/*/allow/OPERATION, which backups leave out
 # These are added last, and tell the next job whether a declared retention or password has changed:
 #   password/LOGIN/DIGEST | applied/TOPIC/NAME=VALUE | applied/all, which a service lacks until a job has recorded its values
-# shellcheck disable=SC2086,SC2154  # admin.sh sets login and servers, which are several words
+# shellcheck disable=SC2086,SC2154  # admin.sh sets servers, which are several words
 set -efuo pipefail
 trap 'exit 143' TERM  # a job that was replaced must not grant what its successor revokes
 umask 077
-mkdir -p /tmp/run /tmp/logs
 . /etc/kafka/settings/admin.sh
-printf '%s\n' security.protocol=SASL_PLAINTEXT sasl.mechanism=PLAIN \
-  "sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username=\"node\" password=\"$(cat /etc/kafka/auth/internal-password)\";" >$login
+write_login
 
 # Waits until each address accepts a connection, for 60 attempts in total: retrying a Kafka tool would start a JVM each time.
 wait_for() {
@@ -124,8 +122,12 @@ is_changed() { grep -qxF applied/all /tmp/run/made && ! grep -qxF "applied/$1/$2
 exceeds() { [ "$2" -ge 0 ] && { [ "$1" -lt 0 ] || [ "$1" -gt "$2" ]; }; }
 
 while read -r name value; do
+  # These are the first commands, so they wait for the nodes to respond.
+  if [ "$name=$value" = min.insync.replicas=2 ]; then
+    until moves=$(kafka reassign-partitions --list); do sleep 3; done
+    if is_first_copy "$moves"; then say "$name stays until move.sh has copied the partitions"; continue; fi
+  fi
   say "every broker: $name=$value"
-  # The first command, so it waits for the nodes to respond.
   until kafka configs --alter --entity-type brokers --entity-default --add-config "$name=$value" >/dev/null; do sleep 3; done
 done < <(declarations cluster-wide)
 

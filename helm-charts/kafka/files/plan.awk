@@ -1,7 +1,8 @@
 # Reads `kafka-topics --describe` and writes the partitions that change as JSON. Takes first (the id of the first node), number (the
-# nodes that store records), verb (off or spread) and racks ("100=zone-a 101=zone-b"). A replica that moves goes to the node that
+# nodes that store records), verb (off, spread or replicate) and racks ("100=zone-a 101=zone-b"). A replica that moves goes to the node that
 # has the fewest, at the same position. Two replicas of a partition never end up in one rack unless they already were; with
-# fewer racks than replicas, off uses whichever rack is available.
+# fewer racks than replicas, off uses whichever rack is available. replicate adds replicas up to three, or up to the number in
+# declared ("orders=2 logs=1"). It lists those that had one in the file alone. The verb all writes every partition as it is.
 
 # Whether the node may take over the replica at this position.
 function allowed(row, place, to,   other) {
@@ -49,6 +50,24 @@ function balance(scope, begin, end,   row, total) {
   if (racks != "") even(scope, begin, end, 0, total)
 }
 
+# Adds replicas to a partition, and prefers as its leader the node that leads the fewest.
+function replicate(row, wanted,   place, to, best) {
+  if (size[row] >= wanted) return
+  if (size[row] == 1 && alone != "") print topic[row] >alone
+  while (size[row] < wanted) {
+    place = size[row] + 1
+    to = least(row, place, topic[row], 0)
+    if (to < 0) to = least(row, place, topic[row], 1)
+    ids[row, ++size[row]] = to; on[row, to] = 1; add(row, to, 1)
+  }
+  for (place = best = 1; place <= wanted; place++) if (leads_fewer(topic[row], ids[row, place], ids[row, best])) best = place
+  to = ids[row, best]; ids[row, best] = ids[row, 1]; ids[row, 1] = to; led[topic[row], to]++; led["", to]++; changed[row] = 1
+}
+
+function leads_fewer(scope, id, other) {
+  return led[scope, id] + 0 < led[scope, other] + 0 || (led[scope, id] + 0 == led[scope, other] + 0 && led["", id] + 0 < led["", other] + 0)
+}
+
 match($0, /Topic: [^\t ]+/) && /Partition: / {
   rows++
   topic[rows] = substr($0, RSTART + 7, RLENGTH - 7)
@@ -62,7 +81,7 @@ END {
   many = split(racks, list, " ")
   for (i = 1; i <= many; i++) { split(list[i], pair, "="); rack[pair[1] + 0] = pair[2] }
   for (row = 1; row <= rows; row++) for (i = 1; i <= size[row]; i++)
-    if (ids[row, i] >= first + number) {
+    if (verb != "all" && ids[row, i] >= first + number) {
       to = least(row, i, topic[row], 0)
       if (to < 0) to = least(row, i, topic[row], 1)
       if (to < 0) {
@@ -71,13 +90,18 @@ END {
       }
       move(row, i, to)
     }
+  if (verb == "replicate") {
+    many = split(declared, list, " ")
+    for (i = 1; i <= many; i++) { split(list[i], pair, "="); asked[pair[1]] = pair[2] + 0 }
+    for (row = 1; row <= rows; row++) { many = topic[row] in asked ? asked[topic[row]] : 3; replicate(row, many < number ? many : number) }
+  }
   if (verb == "spread") {
     # Topic by topic, since some are busier than others; then all together, since many have only a few partitions.
     for (row = begin = 1; row <= rows; row++) if (row == rows || topic[row] != topic[row + 1]) { balance(topic[row], begin, row); begin = row + 1 }
     balance("", 1, rows)
   }
   printf "{\"version\":1,\"partitions\":["
-  for (row = 1; row <= rows; row++) if (row in changed) {
+  for (row = 1; row <= rows; row++) if (verb == "all" || row in changed) {
     printf "%s{\"topic\":\"%s\",\"partition\":%d,\"replicas\":[", comma, topic[row], partition[row]; comma = ","
     for (i = 1; i <= size[row]; i++) printf "%s%d", (i > 1 ? "," : ""), ids[row, i]
     printf "]}"

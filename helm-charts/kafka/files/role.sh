@@ -1,6 +1,7 @@
 #!/bin/bash
 # role.sh prints this node's current role. role.sh lag prints how many of its partitions are out of sync or, for a controller, how many
 # metadata records it is behind.
+# shellcheck source=admin.sh
 . /etc/kafka/settings/admin.sh
 id=$((FIRST_ID + ${HOSTNAME##*-}))
 
@@ -18,7 +19,7 @@ elif [ "${1:-}" = lag ]; then
       match($0, /Isr: [0-9,]*/); sync = "," substr($0, RSTART + 5, RLENGTH - 5) ","
       if (index(here, "," id ",") && !index(sync, "," id ",")) behind++ }
     END { print behind + 0 }'
-elif [ "$ROLE" = broker ]; then
+elif [ "$ROLE" = broker ] || [ $id -ge 3 ]; then
   echo broker
 else
   leader=$(kafka metadata-quorum describe --status | sed -n 's/^LeaderId:[^0-9]*//p')

@@ -14,6 +14,7 @@ user() { printf ' user_%s="%s"' "$1" "$2"; }
 
 ordinal=${HOSTNAME##*-}
 self=$HOSTNAME.$DOMAIN
+if [ "$ROLE" = node ] && [ "$ordinal" -ge 3 ]; then ROLE=broker; fi  # three controllers are enough
 login="org.apache.kafka.common.security.plain.PlainLoginModule required"
 inner="$login username=\"node\" password=\"$(secret internal-password)\""
 

@@ -23,6 +23,12 @@ alerts:
     severity: warning
     summary: A broker is busy more than 80 % of the time.
     help: Give the brokers more CPU, or add brokers and rebalance the partitions.
+  - name: KafkaConsumerLagGrows
+    expression: max by (group, topic) (kafka_consumer_lag_records{namespace="$namespace", pod=~"$release-lag-[a-z0-9]+-[a-z0-9]+"} > 1000 and deriv(kafka_consumer_lag_records{namespace="$namespace", pod=~"$release-lag-[a-z0-9]+-[a-z0-9]+"}[10m]) > 0)
+    for: 30m
+    severity: warning
+    summary: A consumer group is more than 1000 records behind, and has fallen further behind for 30 minutes.
+    help: The report Consumer lag names it. Start its consumers, or add some. Delete a group that is no longer used.
   - name: KafkaDiskFull
     expression: max(1 - kubelet_volume_stats_available_bytes{namespace="$namespace", persistentvolumeclaim=~"data-$release-(controller-)?[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="$namespace", persistentvolumeclaim=~"data-$release-(controller-)?[0-9]+"}) > 0.85
     for: 10m

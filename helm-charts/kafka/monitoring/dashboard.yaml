@@ -10,6 +10,12 @@ panels:
     queries:
       - {label: in, expression: 'sum(rate(kafka_broker_bytesin_total{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"}[5m]))'}
       - {label: out, expression: 'sum(rate(kafka_broker_bytesout_total{namespace="$namespace", pod=~"$release-(controller-)?[0-9]+"}[5m]))'}
+  - title: Consumer lag
+    kind: line
+    unit: count
+    help: The records that a group has yet to read, for the five that are furthest behind.
+    queries:
+      - {label: "{{group}}: {{topic}}", expression: 'topk(5, max by (group, topic) (kafka_consumer_lag_records{namespace="$namespace", pod=~"$release-lag-[a-z0-9]+-[a-z0-9]+"}))'}
   - title: Under-replicated partitions
     id: partitions-behind
     kind: stat

@@ -1,7 +1,9 @@
-{{/* Adds the values that --reuse-values lacks after a chart before 1.12.0. Each file that needs them begins with it. */}}
+{{/* Adds the values that --reuse-values lacks after an earlier chart. Each file that needs them begins with it. */}}
 {{- define "kafka.defaults" -}}
 {{- $_ := set .Values "logins" (default dict .Values.logins) -}}
 {{- $_ := set .Values "service" (default (dict "type" "ClusterIP" "addresses" list) .Values.service) -}}
+{{- $_ := set .Values "reassignment" (default (dict "bytesPerSecond" 52428800) .Values.reassignment) -}}
+{{- $_ := set .Values "lagExporter" (default (dict "resources" (dict "cpu" "50m" "cpuLimit" "" "memory" "256Mi")) .Values.lagExporter) -}}
 {{- if and (include "kafka.signs" .) (not (and .Values.tls.image .Values.tls.resources (hasKey .Values.tls "hosts"))) -}}
 {{- fail "\n\nA generated certificate needs tls.hosts, tls.image and tls.resources. Upgrade with --reset-then-reuse-values.\n" -}}
 {{- end -}}
@@ -30,7 +32,7 @@
 {{- if .Values.controllers -}}
 {{- include "common.podAddresses" (dict "context" . "component" "controller" "replicas" .Values.controllers "port" 9093) -}}
 {{- else -}}
-{{- include "kafka.nodes" (dict "context" . "port" 9093) -}}
+{{- include "common.podAddresses" (dict "context" . "replicas" (min 3 .Values.replicas) "port" 9093) -}}
 {{- end -}}
 {{- end }}
 

@@ -4,21 +4,21 @@
 {{- include "common.refuseSkip" (dict "context" . "title" "Kafka") -}}
 {{- $wanted := int .Values.replicas -}}
 {{- $controllers := int .Values.controllers -}}
-{{- if and (eq $controllers 0) (not (has $wanted (list 1 3))) -}}
-{{- fail (printf "\n\nWith combined broker and controller roles, replicas must be 1 or 3, not %d. Set controllers to 3 or 5 for another number of brokers.\n" $wanted) -}}
+{{- if and (eq $controllers 0) (eq $wanted 2) -}}
+{{- fail "\n\nreplicas must be 1, or at least 3: two controllers would have no majority once one is lost.\n" -}}
 {{- end -}}
 {{- if and $controllers (lt $wanted 3) -}}
 {{- fail (printf "\n\nWith %d dedicated controllers, replicas is %d but must be at least 3: each record has three replicas. Set controllers to 0 for one broker.\n" $controllers $wanted) -}}
 {{- end -}}
 {{- $part := dict "context" . "replicas" $wanted "most" 30 -}}
 {{- $now := include "common.nodesWithData" $part | int -}}
-{{- if and (gt $now $wanted) (eq $controllers 0) -}}
+{{- if and (gt $now $wanted) (lt $wanted 3) -}}
 {{- fail (printf "\n\nKafka keeps replicas of its data on %d brokers and cannot scale down to %d: the data on the removed brokers would be lost, and the controllers would have no majority. Keep %d brokers, or install under another name and copy the topics.\n" $now $wanted $now) -}}
 {{- end -}}
 {{- include "common.refuseShrink" (merge (dict "title" "Kafka" "why" "the data on the removed brokers would be lost." "way" "Move it off first: the portal does so when you scale, and README.md describes the manual steps.") $part) -}}
 {{- $before := include "common.remembered" (dict "context" . "key" "controllers") -}}
 {{- if and $before (ne $before (toString $controllers)) (or (eq $controllers 0) (eq $before "0") (lt $controllers (int $before))) -}}
-{{- fail (printf "\n\ncontrollers was %s when the data was created and cannot be changed to %d: the quorum that holds the topic metadata would be lost. The only supported change is from 3 to 5. Install under another name and copy the topics.\n" $before $controllers) -}}
+{{- fail (printf "\n\ncontrollers was %s when the data was created and cannot be changed to %d: the quorum that holds the topic metadata would be lost. The only supported change is from 3 to 5. Set controllers to %s, or install under another name and copy the topics.\n" $before $controllers $before) -}}
 {{- end -}}
 {{- range $name, $_ := .Values.settings.extra -}}
 {{- if or (has $name (list "process.roles" "node.id" "broker.id" "broker.rack" "listeners" "advertised.listeners" "log.dir" "log.dirs" "super.users" "authorizer.class.name" "inter.broker.listener.name" "listener.security.protocol.map")) (hasPrefix "controller." $name) (hasPrefix "sasl." $name) (hasPrefix "ssl." $name) (hasPrefix "listener.name." $name) -}}

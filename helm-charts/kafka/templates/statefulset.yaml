@@ -39,7 +39,7 @@ volumes:
 {{- if $values.external.enabled }}{{ $_ := set $sidecar "env" (list (merge (dict "name" "POD_IP") $externalHost)) }}{{ end }}
 initContainers: [{{ toJson $sidecar }}]
 {{- end }}
-alivePort: {{ eq .role "broker" | ternary "internal" "controller" }}
+alivePort: {{ ternary "controller" "internal" $isController }}
 container:
   command: [bash, /etc/kafka/settings/start.sh]
   env:
@@ -47,7 +47,7 @@ container:
     - {name: FIRST_ID, value: {{ eq .role "broker" | ternary "100" "0" | quote }}}
     - {name: DOMAIN, value: {{ include "common.podDomain" . }}}
     {{- if ne .role "broker" }}
-    - {name: REPLICAS, value: {{ ternary $values.controllers $values.replicas $isController | quote }}}
+    - {name: REPLICAS, value: {{ ternary $values.controllers (min 3 $values.replicas) $isController | quote }}}
     {{- end }}
 {{- if $isController }}
     {{- include "kafka.javaEnv" (dict "context" $root "resources" $values.controller.resources "role" .role) | nindent 4 }}
@@ -91,7 +91,14 @@ container:
 {{- end }}
 {{- $parts := list (dict "context" . "role" (empty .Values.controllers | ternary "node" "broker")) }}
 {{- if .Values.controllers }}{{ $parts = append $parts (dict "context" . "role" "controller" "component" "controller" "values" .Values.controller) }}{{ end }}
-{{- $texts := dict "backup.json" (dict "topics" .Values.backup.topics "index" .Values.backup.index "mechanism" .Values.auth.mechanism | toJson) }}
+{{- $texts := dict "backup.json" (dict "topics" .Values.backup.topics "brokers" .Values.replicas "index" .Values.backup.index "mechanism" .Values.auth.mechanism | toJson) }}
+{{- $declared := list }}
+{{- range .Values.topics.declared }}{{ if .replicas }}{{ $declared = append $declared (printf "%s=%d" .name (int .replicas)) }}{{ end }}{{ end }}
+{{- $_ := set $texts "declared-replicas" (join " " $declared) }}
+{{- $_ := set $texts "throttle" (int64 .Values.reassignment.bytesPerSecond | toString) }}
+{{- $_ := set $texts "series" (regexFind "^[0-9]+[.][0-9]+" .Values.serverVersion) }}
+{{- /* Without dedicated controllers, this is for the fourth broker and later ones. */}}
+{{- $_ := set $texts "broker.properties" (print (include "kafka.configuration" (dict "context" . "role" "broker")) "\n") }}
 {{- if .Values.standby.follow }}{{ $_ := set $texts "follows" "" }}{{ end }}
 {{- range $parts }}
 {{- $_ := set $texts (print .role ".properties") (print (include "kafka.configuration" .) "\n") }}

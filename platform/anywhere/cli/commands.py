@@ -57,6 +57,7 @@ SECTIONS = {
         "backups storage": ("data.backup_storage.app", "Where the organization's backups go."),
         "users": ("data.users.app", "Create the users inside a service, and rotate their passwords."),
         "databases": ("data.users.databases_app", "List, create and delete the databases inside a service."),
+        "topics": ("data.topics.app", "Manage Kafka's topics, see their records and reset offsets."),
         "standbys": ("data.standbys.app", "Keep a standby of a database on another cluster, and promote it."),
         "import": ("data.imports.app", "Bring in a database that runs elsewhere, or its dump file."),
         "volumes": ("data.volumes.app", "Manage volumes that were kept when their service was uninstalled."),

@@ -10,7 +10,7 @@ from anywhere.clusters import selectors as clusters
 from anywhere.clusters.models import Cluster
 from anywhere.lib import redact
 from catalog.models import Version
-from catalog.rules import versions
+from catalog.rules import guards, versions
 from catalog.rules.corrections import with_defaults
 from catalog.rules.schema import generated_secrets
 from catalog.rules.validation import messages_by_path, problems
@@ -239,12 +239,15 @@ def _secrets_after_patch(version: Version, kept: Mapping[str, str], patch: Mappi
 def _with_kept_values(
     service: Service, version: Version, plan: str, values: Mapping[str, Any], given: Mapping[str, Any] | None
 ) -> Mapping[str, Any]:
-    """Return the values with what features keep, and each volume at least as large as it is now."""
+    """Return the values with what features and guards keep, and each volume at least as large as it is now."""
     if "users" in service.version.definition:
         values = edits.patched(values, {logins.LOGINS: None}) | logins.kept(service.values)
     for keep in extensions.KEPT_VALUES:
         values = keep(service, values, given)
     now, after = effective_values.applied_values(service), effective_values.merged(version, plan, values)
+    for path, present in guards.kept(version.definition.get("guards") or [], now, after).items():
+        if find(values, path) is None:
+            values = put(values, path, present)
     return sizes.with_grown(version.definition, values, now, after, given)
 
 

@@ -92,4 +92,5 @@ class ServiceUsersOut(Out):
     levels = serializers.ListField(child=serializers.CharField(), help_text="The access that a new one can have.")
     options = UserOptionOut(many=True)
     databases = serializers.ListField(child=serializers.CharField(), help_text="Those in the values, main one first.")
+    has_topics = serializers.BooleanField(help_text="Its topics can be created, changed and deleted now.")
     after_leak = serializers.CharField(allow_blank=True, help_text="What to know when everything is rotated.")

@@ -1,8 +1,8 @@
-"""URL routes of the API for users and databases."""
+"""URL routes of the API for users, databases and topics."""
 
 from django.urls import path
 
-from services.logins.api import views
+from services.logins.api import topic_views, views
 
 urlpatterns = [
     path("services/<uuid:id>/users/", views.Users.as_view()),
@@ -10,4 +10,10 @@ urlpatterns = [
     path("services/<uuid:id>/users/delete/", views.DeleteUser.as_view()),
     path("services/<uuid:id>/databases/", views.Databases.as_view()),
     path("services/<uuid:id>/delete-database/", views.DeleteDatabase.as_view()),
+    path("services/<uuid:id>/topics/", topic_views.CreateTopic.as_view()),
+    path("services/<uuid:id>/topics/change/", topic_views.ChangeTopic.as_view()),
+    path("services/<uuid:id>/topics/delete/", topic_views.DeleteTopic.as_view()),
+    path("services/<uuid:id>/topics/reset-offsets/", topic_views.ResetOffsets.as_view()),
+    path("services/<uuid:id>/topics/restore/", topic_views.RestoreTopic.as_view()),
+    path("services/<uuid:id>/topics/records/", topic_views.TopicRecords.as_view()),
 ]

@@ -27,7 +27,7 @@ def delete_database(run: Run) -> None:
     children.stop_if_requested(run)
     service, name = Service.objects.get(pk=str(run.operation.subject_id)), run.input["name"]
     run.left_behind = f"The database {name} was not deleted."
-    back_up_first(run, service, partial(errors.not_backed_up, name), is_skipped=run.input["skip_backup"])
+    back_up_first(run, service, partial(errors.not_backed_up, f"database {name}"), is_skipped=run.input["skip_backup"])
 
     def unlisted(row: Service) -> rules.Patch:
         actions.check_deletable(row, name)

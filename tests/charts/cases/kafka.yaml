@@ -2,19 +2,19 @@
 # refused: values that are refused, and words of the refusal.
 # stops: words of what a server does before it stops, by workload. since: examples that need a later Kubernetes than the oldest.
 stops: {shop: before-stop.sh, shop-controller: sleep}
-optional: [logins, service, tls.required, tls.requiredInside, tls.hosts, tls.resources, tls.image]  # --reuse-values lacks them
-alike: [mirror]
+optional: [reassignment, lagExporter, backup.image, logins, service, tls.required, tls.requiredInside, tls.hosts, tls.resources, tls.image]  # --reuse-values lacks them
+alike: [mirror, lag]
 unprobed: [shop-mirror]  # it takes no connections, and has to run while its source is away
 fixed: {auth: {password: The-same-every-time, internalPassword: Also-the-same}, clusterId: MkU3OEVBNTcwNTJENDM2Qg}
 restarts:
   - {settings: {extra: {queued.max.requests: 500}}}
   - {auth: {password: Another-password}}
 quiet:
+  - {reassignment: {bytesPerSecond: 2048}}
   - {networkPolicy: {clients: anywhere}}
 refused:
   - {case: a standby without a source, values: {standby: {follow: true, allowed: true}}, words: standby.follow needs}
-  - {case: two nodes that are controllers too, values: {replicas: 2}, words: "replicas must be 1 or 3, not 2"}
-  - {case: five nodes that are controllers too, values: {replicas: 5}, words: Set controllers to 3 or 5}
+  - {case: two nodes that are controllers too, values: {replicas: 2}, words: "replicas must be 1, or at least 3"}
   - {case: no node, values: {replicas: 0}, words: "minimum: got 0, want 1"}
   - {case: four controllers, values: {controllers: 4, replicas: 3}, words: "must be one of 0, 3, 5"}
   - {case: one node with three controllers, values: {controllers: 3}, words: replicas is 1 but must be at least 3}

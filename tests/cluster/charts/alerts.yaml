@@ -109,6 +109,11 @@ kafka:
     series:
       kafka_request_handlers_idle_ratio{pod="$release-0"}: [0.21, 0.19]
       kafka_request_handlers_idle_ratio{pod="$release-1"}: 0.9
+  KafkaConsumerLagGrows:
+    after: 31
+    labels: [{group: shop, topic: orders}]
+    series:
+      kafka_consumer_lag_records{pod="$release-lag-6d4cf56db6-x7k2p", group="shop", topic="orders"}: [[5000, 0+1], 5000+1]
   KafkaDiskFull:
     after: 10
     series:

@@ -158,10 +158,6 @@ def nodes_of(release: Release) -> set[int]:
     [
         ({"replicas": 3, "controllers": 0}, "controllers was 3 when the data was created and cannot be changed to 0"),
         (
-            {"replicas": 4, "controllers": 0},
-            "With combined broker and controller roles, replicas must be 1 or 3, not 4",
-        ),
-        (
             {"controller": {"persistence": {"size": "2Gi"}}},
             "controller.persistence.size is 1Gi and cannot be changed to 2Gi",
         ),

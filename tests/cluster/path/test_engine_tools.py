@@ -92,7 +92,8 @@ def cassandra(aw, kubectl, tmp_path_factory):
 
 
 def test_kafka_lists_its_topics_and_the_lag_of_a_group(aw, kubectl, kafka):
-    assert (rows(aw, kafka, "databases"), rows(aw, kafka, "consumer-lag")) == ([["", "orders", "1", "1"]], [])
+    assert [row[:4] for row in rows(aw, kafka, "databases")] == [["", "orders", "1", "1"]]
+    assert rows(aw, kafka, "consumer-lag") == []
     kubectl("-n", kafka, "exec", f"{kafka}-0", "--", "bash", "-c", READ_THREE)
     assert rows(aw, kafka, "consumer-lag") == [["", "the shop", "orders", "7", "1", "0"]]
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+import re
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
@@ -11,8 +13,11 @@ import pytest
 import yaml
 
 from tests.cluster.charts import s3_client
+from tests.cluster.charts.kafka_client import QUORUM
 from tests.cluster.charts.sizes import LESS
 from tests.cluster.path.commands import NOTHING
+from tests.cluster.path.kafka_clients import Client
+from tests.cluster.path.kafka_records import outside
 from tests.support.command_line import CommandLine
 from tests.support.power import off
 
@@ -20,10 +25,10 @@ pytestmark = [pytest.mark.cluster, pytest.mark.release("policies"), pytest.mark.
 Kubectl = Callable[..., str]
 
 
-def install(aw: CommandLine, name: str, package: str, folder: Path) -> None:
+def install(aw: CommandLine, name: str, package: str, folder: Path, *more: str) -> None:
     (values := folder / "values.yaml").write_text(yaml.safe_dump(LESS[package]))
-    options = ("--cluster", "real", "--plan", "standard", "--values", str(values))
-    aw.json("install", package, name, *options, "--wait", seconds=400)
+    options = ("--cluster", "real", "--plan", "standard", "--values", str(values), *more)
+    aw.json("install", package, name, *options, "--wait", seconds=600)
 
 
 def rebuilt(aw: CommandLine, name: str) -> dict[str, Any]:
@@ -35,6 +40,13 @@ def rebuilt(aw: CommandLine, name: str) -> dict[str, Any]:
     assert operation["state"] == "succeeded", operation
     print(operation)
     return operation
+
+
+def lose_volume(kubectl: Kubectl, namespace: str, pod: str) -> None:
+    volume = kubectl("-n", namespace, "get", "pvc", f"data-{pod}", "-o", "jsonpath={.spec.volumeName}")
+    kubectl("delete", "pv", volume, "--wait=false")
+    kubectl("patch", "pv", volume, "-p", '{"metadata": {"finalizers": null}}')
+    kubectl("-n", namespace, "delete", "pod", pod, "--grace-period=1")
 
 
 def test_the_policy_rebuilds_a_primary_whose_volume_is_gone(
@@ -49,12 +61,39 @@ def test_the_policy_rebuilds_a_primary_whose_volume_is_gone(
         here, "exec", pod, "-c", "postgresql", "--", "psql", "-XAtq", "-U", "postgres", "-d", "postgres", "-c"
     )
     sql("CREATE TABLE numbers AS SELECT generate_series(1, 10000)")
-    volume = here("get", "pvc", f"data-{pod}", "-o", "jsonpath={.spec.volumeName}")
-    kubectl("delete", "pv", volume, "--wait=false")
-    kubectl("patch", "pv", volume, "-p", '{"metadata": {"finalizers": null}}')
-    here("delete", "pod", pod, "--grace-period=1")
+    lose_volume(kubectl, name, pod)
     assert rebuilt(aw, name)["summary"] == f"Rebuild {pod}"
     assert sql("SELECT count(*), pg_is_in_recovery() FROM numbers").strip() == "10000|t"
+
+
+@pytest.mark.alone
+def test_a_broker_and_a_dedicated_controller_of_kafka_are_rebuilt(
+    aw: CommandLine, kubectl: Kubectl, name: str, tmp_path: Path
+) -> None:
+    here, (port, exposed) = partial(kubectl, "-n", name), outside()
+    install(aw, name, "kafka", tmp_path, *exposed)
+    node = here("get", "pod", f"{name}-1", "-o", "jsonpath={.status.hostIP}")
+    client = Client(f"{node}:{port + 1}", aw.json("services", "connect", name)["credentials"])
+    client.make_topic()
+    records = client.write([str(number) for number in range(300)])
+
+    def voters() -> set[str]:
+        output = here("exec", f"{name}-1", "-c", "kafka", "--", "bash", "-c", QUORUM)
+        (line,) = re.findall(r"^CurrentVoters:(.*)", output, re.MULTILINE)
+        return {voter["directoryId"] for voter in json.loads(line)}
+
+    def lost() -> list[str]:
+        return [one["pod"] for one in aw.json("healing", "check", name)["signs"] if one["repair"] == "Rebuild"]
+
+    before = voters()
+    for pod in (f"{name}-0", f"{name}-controller-0"):
+        lose_volume(kubectl, name, pod)
+        assert aw.wait_for(lost, 120, "the member is named") == [pod]
+        aw.json("healing", "repair", name, "lost_member", seconds=400)
+        rebuilt(aw, name)
+    aw.wait_for(lambda: len(now := voters()) == 3 and len(now - before) == 1, 120, "the new controller votes")
+    aw.wait_for(lambda: client.in_sync() == 3, 120, "the new broker has its replicas")
+    assert client.read(300) == records
 
 
 @pytest.mark.alone

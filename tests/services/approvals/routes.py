@@ -20,7 +20,7 @@ from services.imports.models import ServiceImport
 from services.multicluster.models import StagedChange
 from services.standbys.models import Standby
 from tests.services.approvals.conftest import Company
-from tests.services.logins.conftest import with_users
+from tests.services.logins.conftest import with_topics, with_users
 from tests.support import factories, fakes
 
 ORG, SERVICE, CLUSTER = "organizations/<slug:org>/", "services/<uuid:service>/", "clusters/<uuid:cluster>/"
@@ -152,6 +152,12 @@ def _with_users(company: Company) -> None:
     _set(company, values={"users": [{"name": "bi"}], "service": {"type": "NodePort"}})
 
 
+def _with_topics(company: Company) -> None:
+    company.back_up()
+    company.db.backup_repositories.update(method="export", volume="Export")
+    with_topics(company.world.version)
+
+
 def _copied(company: Company) -> None:
     ServiceImport.objects.create(service=company.db, stage="copied", source="sql://db.example.com/shop")
 
@@ -273,6 +279,11 @@ HELD: dict[Key, Call] = {
     (f"{SERVICE}users/delete/", "post"): Call({"name": "bi"}, _with_users),
     (f"{SERVICE}databases/", "post"): Call({"name": "shop"}, _with_users),
     (f"{SERVICE}delete-database/", "post"): Call({"name": "a", "confirm": "a", "skip_backup": True}, _with_users),
+    (f"{SERVICE}topics/", "post"): Call({"name": "a"}, _with_topics),
+    (f"{SERVICE}topics/change/", "post"): Call({"name": "a", "partitions": 2}, _with_topics),
+    (f"{SERVICE}topics/delete/", "post"): Call({"name": "a", "confirm": "a", "skip_backup": True}, _with_topics),
+    (f"{SERVICE}topics/reset-offsets/", "post"): Call({"name": "a", "group": "b", "to": "latest"}, _with_topics),
+    (f"{SERVICE}topics/restore/", "post"): Call({"name": "a", "new_name": "b"}, _with_topics),
     (f"{SERVICE}public/", "post"): Call({"allowed": ["203.0.113.7"]}, _with_users),
     (f"{SERVICE}public/", "delete"): Call({}, _with_users),
     (f"{SERVICE}standbys/", "post"): Call(TO_STAGING, Company.archive),
@@ -295,6 +306,7 @@ HELD: dict[Key, Call] = {
 REVEALING: dict[Key, Call] = {
     (f"{SERVICE}connect/reveal/", "post"): Call(),
     (f"{SERVICE}forward/", "get"): Call(),
+    (f"{SERVICE}topics/records/", "get"): Call(),
     (f"{SERVICE}pages/<slug:page>/open/", "post"): Call({}, lambda company: company.names.update(page="web")),
     (f"{SERVICE}volume-backups/download/", "get"): Call({}),
     (f"{SERVICE}volume-backups/hooks/", "get"): Call({}, _hooks),

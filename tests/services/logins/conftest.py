@@ -6,11 +6,13 @@ import json
 
 import pytest
 
+from anywhere.kubernetes.gateway import Ref
 from anywhere.operations.models import Operation
 from catalog.models import Version
 from catalog.rules.schema import secret_paths
 from tests.services.core.operations.conftest import cell, world  # noqa: F401
-from tests.services.sets.repository import Repository, git  # noqa: F401
+from tests.services.sets.repository import Repository, git, service  # noqa: F401
+from tests.support import fakes
 
 DECLARED = {
     "users": {"access": {"read": {"access": "read"}, "write": {}}, "forBindings": True, "internal": ["auth.admin"]},
@@ -30,6 +32,21 @@ def with_users(version: Version) -> None:
     version.schema["properties"]["auth"]["properties"]["loginPasswords"] = generated
     version.secret_paths = secret_paths(version.schema)
     version.save()
+
+
+def with_topics(version: Version) -> None:
+    hooks = {"export": "export", "import": "import", "importTopic": "import-topic"}
+    version.definition |= {"topics": {"command": ["topics"]}, "volumeBackups": [{"hooks": hooks}]}
+    version.values |= {"topics": {"declared": []}, "backup": {"topics": ["order*"]}}
+    version.save()
+
+
+def with_pod(team, name="db"):
+    place = Ref.named("StatefulSet", name, service(name).namespace)
+    owner = fakes.FakeKubernetes(team.world.cell).get(place)["metadata"]
+    meta = {"name": f"{name}-0", "namespace": owner["namespace"], "ownerReferences": [{"uid": owner["uid"]}]}
+    status = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
+    team.world.cell.put({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "status": status})
 
 
 class Team:

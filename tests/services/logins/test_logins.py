@@ -18,18 +18,11 @@ from services.logins import actions, guards
 from services.policies.models import Policy
 from services.policies.operations import sweep
 from tests.services.core.operations.conftest import Killed
+from tests.services.logins.conftest import with_pod
 from tests.services.sets.repository import DB, WEB, document, service
 from tests.support import factories, fakes
 
 pytestmark = pytest.mark.ci
-
-
-def with_pod(team, name="db"):
-    place = Ref.named("StatefulSet", name, service(name).namespace)
-    owner = fakes.FakeKubernetes(team.world.cell).get(place)["metadata"]
-    meta = {"name": f"{name}-0", "namespace": owner["namespace"], "ownerReferences": [{"uid": owner["uid"]}]}
-    status = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
-    team.world.cell.put({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "status": status})
 
 
 def restarts(team, name):

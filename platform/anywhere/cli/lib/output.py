@@ -197,6 +197,8 @@ TITLES = {  # of the kinds whose own words do not say it
     "rollback": "roll back", "preflight": "check", "upgrade_check": "check the upgrade of", "start_run": "run",
     "stop_run": "stop the run of", "deploy_environment": "deploy to", "copy_environment": "create the copy",
     "delete_database": "delete a database of", "rotate": "rotate the password of",
+    "create_topic": "create a topic in", "change_topic": "change a topic of", "delete_topic": "delete a topic of",
+    "restore_topic": "restore a topic of", "reset_offsets": "reset offsets in",
     "furnish_sample": "furnish", "remove_sample": "remove",
 }  # fmt: skip
 

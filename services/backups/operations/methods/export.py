@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
+from uuid import UUID
 
 from anywhere.clusters.gateways import Gateways
-from anywhere.kubernetes.gateway import Object
+from anywhere.kubernetes.gateway import KubernetesGateway, Object
 from anywhere.lib.errors import AppError
 from anywhere.operations.errors import Cancelled
 from anywhere.operations.run import Run
@@ -60,27 +61,41 @@ def import_export(run: Run, gateways: Gateways, service: Service, manifest: Sequ
     run.insert_steps([(STEP, "Import the backup")], before="probe")
     run.extend_deadline(jobs.JOB_SECONDS, STEP)
     with _degraded_on_failure(run, service), run.step(STEP):
-        kubernetes, commands = gateways.kubernetes, selectors.hooks_of(service)
         if restore.source is None:
             raise failures.import_failed(failures.NO_RECORD)
-        pods = live_objects.read_live_objects(kubernetes, manifest, service.namespace, events=False).pods
-        client = hooks.client_of(commands, manifest, pods)
-        if not commands or client is None:
-            raise failures.import_failed(hooks.NO_CLIENT if commands else errors.no_import(service.name).detail)
-        run.left_behind = "The import runs to its end."
-        repository = restore.source.backup_repositories.get(volume=hooks.EXPORT)
-        meta = job_runs.metadata(repository, service.namespace, "import", service.pk)
-        pod = partial(hooks.import_pod, hooks=commands, client=client, snapshot=restore.snapshots[hooks.EXPORT])
-        ref = job_runs.start(run, kubernetes, repository, meta, pod, service)
-        outcome = job_runs.finish(run, kubernetes, {repository: ref}, STEP)[repository]
-        if outcome.problem:
-            raise failures.import_failed(outcome.problem)
+        if not (commands := selectors.hooks_of(service)):
+            raise failures.import_failed(errors.no_import(service.name).detail)
+        problem = run_import(
+            run, gateways.kubernetes, service, manifest, commands,
+            source=restore.source, snapshot=restore.snapshots[hooks.EXPORT], key=service.pk, step=STEP,
+        )  # fmt: skip
+        if problem:
+            raise failures.import_failed(problem)
         with run.fenced():
             restore.delete()
-        for line in outcome.lines[-LOGGED_LINES:]:
-            run.log(line[:400], step=STEP)
-        for backup in repository.backups.filter(snapshot=restore.snapshots[hooks.EXPORT]):
-            run.warn(STEP, [*backup.warnings, *outcome.warnings])
+
+
+def run_import(
+    run: Run, kubernetes: KubernetesGateway, service: Service, manifest: Sequence[Object], commands: hooks.Hooks,
+    *, source: Service, snapshot: str, key: UUID, step: str,
+) -> str:  # fmt: skip
+    """Give an export of `source` to the import of `commands`, in a job named after `key`; return its problem or ""."""
+    pods = live_objects.read_live_objects(kubernetes, manifest, service.namespace, events=False).pods
+    if (client := hooks.client_of(commands, manifest, pods)) is None:
+        return hooks.NO_CLIENT
+    run.left_behind = "The import runs to its end."
+    repository = source.backup_repositories.get(volume=hooks.EXPORT)
+    meta = job_runs.metadata(repository, service.namespace, "import", key)
+    pod = partial(hooks.import_pod, hooks=commands, client=client, snapshot=snapshot)
+    ref = job_runs.start(run, kubernetes, repository, meta, pod, service)
+    outcome = job_runs.finish(run, kubernetes, {repository: ref}, step)[repository]
+    if outcome.problem:
+        return outcome.problem
+    for line in outcome.lines[-LOGGED_LINES:]:
+        run.log(line[:400], step=step)
+    for backup in repository.backups.filter(snapshot=snapshot):
+        run.warn(step, [*backup.warnings, *outcome.warnings])
+    return ""
 
 
 def missing_import(service: Service) -> str:

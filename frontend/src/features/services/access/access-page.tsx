@@ -9,6 +9,7 @@ import { type PolicyForm, SpecNumber } from '../automation/form-parts'
 import { PolicyCard } from '../automation/policy-card'
 import { useService } from '../use-service'
 import { DatabasesCard } from './databases-card'
+import { TopicsCard } from './topics-card'
 import { UsersCard } from './users-card'
 
 const rotationForm: PolicyForm = {
@@ -37,7 +38,10 @@ export function AccessPage(): ReactElement {
       {(users) => (
         <>
           {users.results.length > 0 && <UsersCard users={users} />}
-          {databases && <DatabasesCard title={databases.title} main={users.refusal ? undefined : users.databases[0]} />}
+          {users.has_topics && <TopicsCard />}
+          {databases && !users.has_topics && (
+            <DatabasesCard title={databases.title} main={users.refusal ? undefined : users.databases[0]} />
+          )}
           {automation && <PolicyCard form={rotationForm} automation={automation} />}
         </>
       )}

@@ -12,6 +12,7 @@ import { reportQuery } from '../api/reports'
 import { useCreateDatabase, useDeleteDatabase } from '../api/users'
 import { ReportTable } from '../reports/report-table'
 import { useService } from '../use-service'
+import { DeleteDataDialog } from './delete-data-dialog'
 
 function CreateDialog({ onClose }: { onClose: () => void }): ReactElement {
   const { service, org } = useService()
@@ -49,38 +50,13 @@ function CreateDialog({ onClose }: { onClose: () => void }): ReactElement {
   )
 }
 
-function DeleteDialog({ name, onClose }: { name: string; onClose: () => void }): ReactElement {
-  const { service, org } = useService()
-  const [takesBackup, setTakesBackup] = useState(true)
-  const remove = useDeleteDatabase(service.id)
-  const follow = useFollow(org)
-  return (
-    <ConfirmDialog
-      title={`Delete the database ${name}`}
-      opened
-      danger
-      verb="Delete"
-      typeName={name}
-      busy={remove.isPending}
-      problem={remove.error}
-      onClose={onClose}
-      onConfirm={() => follow(remove.mutateAsync({ name, confirm: name, skip_backup: !takesBackup }))}
-    >
-      <p>Its sessions end, and only the restore of a backup brings its data back.</p>
-      <label className="row gap-top">
-        <input type="checkbox" checked={takesBackup} onChange={({ target }) => setTakesBackup(target.checked)} />
-        <span>Take a backup first</span>
-      </label>
-    </ConfirmDialog>
-  )
-}
-
 /** `main` is the main database, if databases can be created and deleted. */
 export function DatabasesCard({ title, main }: { title: string; main?: string }): ReactElement {
   const { service } = useService()
   const query = useQuery({ ...reportQuery(service.id, 'databases'), enabled: !service.cluster.is_practice })
   const mayChange = useMayChange() && main !== undefined
   const [isCreating, setCreating] = useState(false)
+  const remove = useDeleteDatabase(service.id)
   const [deleted, setDeleted] = useState<string>()
   return (
     <section className="card" aria-labelledby="databases">
@@ -112,7 +88,11 @@ export function DatabasesCard({ title, main }: { title: string; main?: string })
         </QueryView>
       )}
       {isCreating && <CreateDialog onClose={() => setCreating(false)} />}
-      {deleted && <DeleteDialog name={deleted} onClose={() => setDeleted(undefined)} />}
+      {deleted && (
+        <DeleteDataDialog noun="database" name={deleted} remove={remove} onClose={() => setDeleted(undefined)}>
+          Its sessions end, and only the restore of a backup brings its data back.
+        </DeleteDataDialog>
+      )}
     </section>
   )
 }
