@@ -8,6 +8,7 @@ from datetime import datetime
 from django.db import transaction
 
 from anywhere.accounts.models import User
+from anywhere.operations.errors import operation_in_progress
 from anywhere.operations.models import Operation
 from services.backups import selectors as backups
 from services.backups.models import RepositoryMethod
@@ -20,6 +21,7 @@ from services.core.selectors.effective_values import merged_values
 from services.logins import errors, selectors
 from services.logins.actions import start_access_operation
 from services.logins.topics import rules
+from services.moves.selectors import active_move
 
 
 def check_changeable(service: Service) -> None:
@@ -27,7 +29,9 @@ def check_changeable(service: Service) -> None:
     if reason := selectors.why_not(service, "topics"):
         raise errors.AccessRefused(reason)
     for check in extensions.OPERATION_CHECKS:
-        check(service, "change", None)
+        check(service, "procedure", None)
+    if move := active_move(service):
+        raise operation_in_progress(move.kind, move.pk)
 
 
 def _locked(service: Service) -> Service:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from catalog.rules.guards import refusals
+from catalog.rules.guards import kept, refusals
 
 
 def refused(rule: str, before: object, after: object) -> bool:
@@ -73,3 +73,14 @@ def test_a_guard_that_holds_only_for_some_values_leaves_the_others_alone():
     guards = [{"path": "replicas", "rule": "no-decrease", "when": {"path": "controllers", "equals": 0}}]
     assert refusals(guards, {"replicas": 3, "controllers": 0}, {"replicas": 1, "controllers": 0})
     assert refusals(guards, {"replicas": 4, "controllers": 3}, {"replicas": 3, "controllers": 3}) == []
+
+
+def test_a_guard_with_below_allows_a_decrease_down_to_that_number() -> None:
+    guards = [{"path": "replicas", "rule": "no-decrease", "below": 3}]
+    assert [bool(refusals(guards, {"replicas": 6}, {"replicas": new})) for new in (3, 1)] == [False, True]
+
+
+def test_only_a_guard_that_overrides_plans_keeps_its_value() -> None:
+    guards = [{"path": "a", "rule": "no-change", "overridesPlans": True}, {"path": "b", "rule": "no-change"}]
+    assert kept(guards, {"a": 0, "b": 0}, {"a": 3, "b": 3}) == {"a": 0}
+    assert kept(guards, {}, {"a": 3}) == {}
