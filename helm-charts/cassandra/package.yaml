@@ -11,7 +11,7 @@ links:
   - {title: Image, url: "https://hub.docker.com/_/cassandra"}
 maintainer: Anywhere
 unmanaged:
-  comparedRestore: Not built yet. A drill counts the restored rows, but has no figure from the backup to compare.
+  comparedRestore: The files are compared by size and checksum. A drill counts the rows, for which a snapshot has no exact figure.
   growth: A server cannot change its rack, so the plan with zones has to be chosen at the install.
 profile: server
 server: {holds: tables}
@@ -26,7 +26,7 @@ creates:
   - 2 Services, one for clients and a headless one
   - 1 Secret with the passwords, and one for each user that applications bind to
   - 1 Job that applies the users and keyspaces
-  - 1 ConfigMap, 1 PodDisruptionBudget and 1 NetworkPolicy
+  - 1 ConfigMap, 1 PodDisruptionBudget and 2 NetworkPolicies
 nodes:
   - component: server
     title: Server
@@ -120,13 +120,17 @@ procedures:
     steps:
       - {title: "Restore the snapshot of {pod}", pods: each, component: server, container: cassandra, command: [bash, /settings/ring.sh, restore], timeoutSeconds: 86400}
 volumeBackups:
-  - note: Rows are read while the ring runs, so a backup is not of one moment. Their write times are not kept.
+  - note: The servers take their snapshots within seconds of each other. Write times, TTLs and deletions are kept.
     hooks:
       script: backup/hooks.py
       export: python3 -c "$SCRIPT" export
       import: python3 -c "$SCRIPT" import
       count: python3 -c "$SCRIPT" count
-      unit: rows
+      unit: tables
+drill:
+  - values: {metrics: {enabled: false, operator: false}}
+    count: python3 -c "$SCRIPT" export rows | python3 -c "$SCRIPT" count rows
+    unit: rows
 rebuild:
   - component: server
     when: {path: replicas, above: 2}

@@ -1,7 +1,9 @@
-"""hooks.py export | import | count: the schema, roles and rows of a ring as lines of JSON.
+"""hooks.py export [rows] | import | count [rows]: the schema, roles and data of a ring.
 
-Values stay the bytes that the server sends, so no type loses anything. The import may be repeated. `write` and
-`read` are the client of the conformance suite.
+The stream has lines of JSON: {"format": 2}, the schema, the rows of the roles, the parts of files/sstables.py, and
+{"end": BYTES}. With `rows`, and before version 1.11, it has only the schema and the rows of all tables. Their values
+stay the bytes that the server sends. The import takes both, and may be repeated. `write` and `read` are the client of
+the conformance suite.
 """
 
 from __future__ import annotations
@@ -9,6 +11,7 @@ from __future__ import annotations
 import glob
 import json
 import os
+import re
 import shutil
 import ssl
 import struct
@@ -18,15 +21,19 @@ import time
 import zipfile
 from base64 import b64decode, b64encode
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from contextlib import closing
 from functools import cache
+from importlib import import_module
 from pathlib import Path
-from typing import Any
+from typing import Any, BinaryIO
 
 ROLE_TABLES = ("roles", "role_members", "role_permissions", "resource_role_permissons_index", "network_permissions")
 SYSTEM = ("system", "system_auth", "system_distributed", "system_schema", "system_traces")
 WRITES_AT_ONCE = 32
 DECLARE = Path("/settings/declare.py")  # versions before 1.10 have none
+SSTABLES = Path("/settings/sstables.py")  # nor have those before 1.11
+BROKEN_OFF = "The backup breaks off before its end."
 
 
 def use_driver_of_cqlsh() -> None:
@@ -80,6 +87,13 @@ class RingSession:
         """Return the rows of a query whose columns are text."""
         return [[value.decode() for value in row] for row in self.session.execute(cql)]
 
+    def replicas(self) -> dict[str, int]:
+        """Return the replication factor of each keyspace."""
+        rows = self.texts("SELECT keyspace_name, toJson(replication) FROM system_schema.keyspaces")
+        factors = {name: json.loads(replication) for name, replication in rows}
+        here = os.environ["DATACENTER"]
+        return {name: int(one.get(here, one.get("replication_factor", 0))) for name, one in factors.items()}
+
     def write(self, cql: str, values: list[Any]) -> None:
         """Start a write; `flush` waits for all."""
         self.pending.append(self.session.execute_async(self.prepared(cql), values))
@@ -96,13 +110,37 @@ def quoted(name: str) -> str:
     return '"' + name.replace('"', '""') + '"'
 
 
-def exported(ring: RingSession) -> Iterator[Any]:
+def export(ring: RingSession, out: BinaryIO, *, as_rows: bool) -> None:
+    """Write the stream. The schema is read after the snapshot, so it knows every column that the files have."""
+
+    def write(lines: Iterable[Any]) -> None:
+        out.writelines(json.dumps(line, separators=(",", ":")).encode() + b"\n" for line in lines)
+
+    if as_rows:
+        write(exported(ring, only_roles=False))
+        return
+    with closing(import_module("sstables").RingSnapshot()) as snapshot:
+        tables = [
+            (keyspace.decode(), name.decode(), table_id.hex())
+            for kind in ("table", "view")
+            for keyspace, name, table_id in ring.session.execute(
+                f"SELECT keyspace_name, {kind}_name, id FROM system_schema.{kind}s"
+            )
+            if keyspace.decode() not in SYSTEM
+        ]
+        replicas = ring.replicas()
+        snapshot.check({keyspace: replicas[keyspace] for keyspace, _, _ in tables})
+        write([{"format": 2}, *exported(ring, only_roles=True)])
+        print(f"Holds at least: {snapshot.write(tables, replicas, out)} tables", file=sys.stderr)
+
+
+def exported(ring: RingSession, *, only_roles: bool) -> Iterator[Any]:
     """Yield the statements of the schema, then each table and its rows: [value, expiry] for each column."""
-    for row in ring.texts("DESCRIBE SCHEMA"):
+    for row in ring.texts("DESCRIBE SCHEMA WITH INTERNALS" if only_roles else "DESCRIBE SCHEMA"):
         yield {"schema": row[3]}
     tables = ring.texts("SELECT keyspace_name, table_name FROM system_schema.tables")
     for keyspace, table in tables:
-        if keyspace in SYSTEM and not (keyspace == "system_auth" and table in ROLE_TABLES):
+        if (only_roles or keyspace in SYSTEM) and not (keyspace == "system_auth" and table in ROLE_TABLES):
             continue
         where = f"keyspace_name = '{keyspace}' AND table_name = '{table}'"
         columns = ring.texts(f"SELECT column_name, kind, type FROM system_schema.columns WHERE {where}")
@@ -125,12 +163,49 @@ def expiry(ttl: bytes | None) -> int:
     return int(time.time()) + max(each) if each and min(numbers) > 0 else 0
 
 
-def load(ring: RingSession) -> None:
-    """Create what is missing of the schema, and write the rows."""
+def lines_of(stream: BinaryIO) -> Iterator[Any]:
+    """Yield the lines of a backup, and exit unless it is whole. After that of a part, the caller reads its bytes."""
+    lacks_end, size = False, 0
+    for text in stream:
+        if not text.endswith(b"\n"):
+            sys.exit(BROKEN_OFF)
+        line = json.loads(text)
+        if "format" in line:
+            lacks_end = True
+        elif "end" in line:
+            lacks_end = False
+            if size != line["end"]:
+                sys.exit(f"The backup has {size} of its {line['end']} bytes.")
+        else:
+            size += sum(line["files"].values()) if "part" in line else 0
+            yield line
+    if lacks_end:
+        sys.exit(BROKEN_OFF)
+
+
+def create(ring: RingSession, schema: str) -> None:
+    """Create an object unless it exists. A table's dropped columns follow it as further statements."""
+    fitted, servers = schema, int(Path("/settings/nodes").read_text())
+    if schema.startswith("CREATE KEYSPACE"):
+        fitted = re.sub(r"(?<=: ')\d+(?=')", lambda factor: str(min(int(factor[0]), servers)), schema)
+    try:
+        for statement in re.split(r"(?<=;)\n(?=ALTER TABLE )", fitted):
+            ring.session.execute(statement)
+    except Exception as error:
+        if "already exists" not in str(error):
+            raise
+    else:
+        if fitted != schema:
+            print(f"Warning: The replication factor of {schema.split()[2]} is lowered to {servers}.", file=sys.stderr)
+
+
+def load(ring: RingSession, stream: BinaryIO) -> None:
+    """Create what is missing of the schema, write the rows and import the files."""
     roles = {row[0].encode() for row in ring.texts("SELECT role FROM system_auth.roles")}
     declared: set[bytes] = set()  # in the source; its permissions come before its roles
     table: dict[str, Any] = {}
-    for line in map(json.loads, sys.stdin):
+    previous = None
+    for line in lines_of(stream):
         if isinstance(line, list):
             cells = {
                 quoted(name): (kind, type_, b64decode(value), end)
@@ -148,12 +223,12 @@ def load(ring: RingSession) -> None:
             write_row(ring, table, cells)
         elif "table" in line:
             table = line
+        elif "part" in line:
+            replicas = ring.replicas()[line["part"][0]]
+            import_module("sstables").load_part(line, stream, replicas, follows_another=line["part"] == previous)
+            previous = line["part"]
         else:
-            try:
-                ring.session.execute(line["schema"])
-            except Exception as error:
-                if "already exists" not in str(error):
-                    raise
+            create(ring, line["schema"])
     ring.flush()
 
 
@@ -196,15 +271,21 @@ def set_counter(ring: RingSession, table: str, key: dict[str, bytes], name: str,
     ring.session.execute(update, [lacking.to_bytes(8, "big"), *key.values()])
 
 
-def count() -> int:
-    """Return the number of rows, without those of the roles."""
-    rows, table = 0, ""
-    for line in map(json.loads, sys.stdin):
-        if isinstance(line, dict):
+def count(stream: BinaryIO, *, as_rows: bool) -> int:
+    """Return the number of tables with data, or that of rows. Neither includes the roles."""
+    rows, table, filled = 0, "", set()
+    for line in lines_of(stream):
+        if "part" in line:
+            filled.add(".".join(line["part"]))
+            left = sum(line["files"].values())
+            while left and (chunk := stream.read(min(left, 2**20))):
+                left -= len(chunk)
+        elif isinstance(line, dict):
             table = line.get("table", "")
         elif not table.startswith('"system_auth"'):
+            filled.add(table)
             rows += 1
-    return rows
+    return rows if as_rows else len(filled)
 
 
 def ledger(action: str) -> None:
@@ -235,19 +316,23 @@ def ledger(action: str) -> None:
         time.sleep(0.1)
 
 
-def main(action: str) -> None:
+def main(action: str, unit: str = "") -> None:
     """Run a hook."""
+    sys.path.append(str(SSTABLES.parent))
     if action == "export":
-        sys.stdout.writelines(json.dumps(line, separators=(",", ":")) + "\n" for line in exported(RingSession()))
+        export(RingSession(), sys.stdout.buffer, as_rows=unit == "rows" or not SSTABLES.exists())
     elif action == "import":
-        load(RingSession())
+        load(RingSession(), sys.stdin.buffer)
         if DECLARE.exists():  # the source may have had other users
             subprocess.run([sys.executable, DECLARE], check=True, timeout=900)
     elif action in ("write", "read"):
         ledger(action)
     else:
-        print(count())
+        print(count(sys.stdin.buffer, as_rows=unit == "rows"))
 
 
 if __name__ == "__main__":
-    main(sys.argv[1])
+    try:
+        main(*sys.argv[1:])
+    except OSError as failure:
+        sys.exit(str(failure))

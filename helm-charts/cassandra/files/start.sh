@@ -105,4 +105,5 @@ fi
 threads=$((CPUS > 2 ? CPUS : 2))
 sizes="-XX:MaxDirectMemorySize=$((MEBIBYTES / 4))M -XX:ParallelGCThreads=$threads -XX:ConcGCThreads=$threads"
 export JVM_EXTRA_OPTS="$sizes ${JVM_EXTRA_OPTS:-} -Djna.tmpdir=/tmp${replace:+ -Dcassandra.replace_address_first_boot=$replace}"
+while [ -e /settings/snapshot_server.py ]; do python3 /settings/snapshot_server.py || sleep 5; done &
 exec cassandra -f

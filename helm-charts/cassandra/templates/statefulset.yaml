@@ -9,7 +9,7 @@ metadata: {{ include "common.metadata" . | nindent 2 }}
 # The other nodes notice that a node is back slightly later than Kubernetes does.
 set: {podManagementPolicy: OrderedReady, minReadySeconds: 10}
 restartsOn:
-  configuration: {{ cat (include "cassandra.configuration" .) (.Files.Get "files/logback.xml") (.Files.Get "files/start.sh") | toJson }}
+  configuration: {{ cat (include "cassandra.configuration" .) (.Files.Get "files/logback.xml") (.Files.Get "files/start.sh") (.Files.Get "files/snapshot_server.py") | toJson }}
 {{- if gt (int .Values.racks) 1 }}
 {{- $own := dict "matchLabels" (include "common.selector" $server | fromYaml) | toJson }}
 pod:
@@ -40,7 +40,7 @@ container:
     - {name: CASSANDRA_LOG_DIR, value: /tmp/logs}
     - {name: LOCAL_JMX, value: "yes"}
     - {name: HOME, value: /tmp}
-  ports: [{name: cql, containerPort: 9042}, {name: internode, containerPort: 7000}]
+  ports: [{name: cql, containerPort: 9042}, {name: internode, containerPort: 7000}, {name: snapshots, containerPort: 7080}]
   # A node accepts clients only after it has joined, which can take hours if it streams a lot of data.
   startupProbe:
     exec: {command: [bash, -c, ">/dev/tcp/127.0.0.1/9042 && touch /var/lib/cassandra/joined"]}

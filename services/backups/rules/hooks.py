@@ -103,7 +103,7 @@ def drill_pod(name: str, hooks: Hooks, mount: Mount, snapshot: str) -> Object:
 def for_count(drill: Mapping[str, Any], hooks: Hooks) -> Hooks:
     """Return the `count` that asks a running service, with its `unit`: the drill's own, else that of an export."""
     if "count" in drill:
-        return {"count": drill["count"], "unit": drill["unit"]}
+        return {"count": drill["count"], "unit": drill["unit"], "text": hooks.get("text", "")}
     counting = hooks if "count" in hooks else COUNT_BYTES
     command = "{{\n{}\n}} | {{\n{}\n}}".format(
         hooks.get("export", "echo 'It has no hooks.' >&2; false"), counting["count"]

@@ -95,6 +95,10 @@ INSERT INTO kinds (id, at, "Text", ratio, tags, home, embedding) VALUES (1, 1001
 INSERT INTO kinds (id, at, "Text") VALUES (1, 1002, '');
 UPDATE kinds USING TTL 5000 SET ratio = 0.1 WHERE id = 1 AND at = 1002;
 INSERT INTO kinds (id, shared) VALUES (2, 'only static');
+CREATE TABLE times (id int PRIMARY KEY, word text, gone int);
+CREATE INDEX ON times (word);
+INSERT INTO times (id, word, gone) VALUES (1, 'old', 1) USING TIMESTAMP 1000;
+DELETE FROM times USING TIMESTAMP 3000 WHERE id = 2;
 UPDATE visits SET seen = seen - 7 WHERE page = 'home'
 """  # noqa: E501
 
@@ -122,6 +126,8 @@ def test_cassandra_is_restored_with_its_schema_roles_and_rows(
             session.execute(statement)
         for number in range(1200):  # all at once, they would time out on a server that has just started
             session.execute("INSERT INTO numbers (id) VALUES (%s)", [number])
+        kubectl("-n", name, "exec", f"{name}-0", "-c", "cassandra", "--", "nodetool", "flush", "app", "times")
+        session.execute("ALTER TABLE times DROP gone")  # a file still has it
         before = everything(session)
     leaked = binding(kubectl, name, f"{name}-auth")["admin-password"]
     with connected(name, "admin", leaked) as session:
@@ -134,7 +140,7 @@ def test_cassandra_is_restored_with_its_schema_roles_and_rows(
         session.execute("CREATE ROLE unlisted WITH LOGIN = true AND PASSWORD = 'of-the-source'")
         session.execute("GRANT DROP ON ROLE unlisted TO 'anywhere.declared'")
 
-    assert restored(aw, name) == {"Export": "1 204 rows"}
+    assert restored(aw, name) == {"Export": "1 205 rows"}
     for login in ((name, "admin", leaked), (f"{name}-again", "unlisted", "of-the-source")):
         with pytest.raises(NoHostAvailable, match="Bad credentials"), connected(*login):
             pass
@@ -145,6 +151,10 @@ def test_cassandra_is_restored_with_its_schema_roles_and_rows(
     with connected(f"{name}-again") as session:
         expiring, lasting = session.execute('SELECT ttl(ratio), ttl("Text") FROM kinds WHERE ratio = 0.1').one()
         assert (4000 < expiring < 5000, lasting) == (True, None)
+        assert list(session.execute("SELECT id, writetime(word) FROM times WHERE word = 'old'")) == [(1, 1000)]
+        for number in (1, 2):  # as a replayed stream would
+            session.execute("INSERT INTO times (id, word) VALUES (%s, 'new') USING TIMESTAMP 2000", [number])
+        assert list(session.execute("SELECT * FROM times")) == [(1, "new")]
 
 
 TINY = {"resources": {"cpu": "20m", "memory": "256Mi"}}
