@@ -43,7 +43,7 @@ def test_only_a_whole_backup_is_counted(stream, code, output):
 @pytest.mark.parametrize(
     ("token", "path", "status", "files"),
     [
-        ("right", "/staged/app/t/f", 200, ["staged/app/t/f"]),
+        ("right", "/staged/app/t/f", 200, [f"staged/app/t-{0:032}/f"]),
         ("", "/staged/app/t/f", 403, []),
         ("right", "/staged/../t/f", 500, []),
     ],

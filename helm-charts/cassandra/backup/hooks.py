@@ -31,6 +31,7 @@ from typing import Any, BinaryIO
 ROLE_TABLES = ("roles", "role_members", "role_permissions", "resource_role_permissons_index", "network_permissions")
 SYSTEM = ("system", "system_auth", "system_distributed", "system_schema", "system_traces")
 WRITES_AT_ONCE = 32
+TWENTY_YEARS = 20 * 365 * 86400
 DECLARE = Path("/settings/declare.py")  # versions before 1.10 have none
 SSTABLES = Path("/settings/sstables.py")  # nor have those before 1.11
 BROKEN_OFF = "The backup breaks off before its end."
@@ -110,6 +111,19 @@ def quoted(name: str) -> str:
     return '"' + name.replace('"', '""') + '"'
 
 
+def tables_of(ring: RingSession) -> Iterator[dict[str, Any]]:
+    """Yield what the parts say about each table and view."""
+    for noun, kind in (("table", "TABLE"), ("view", "MATERIALIZED VIEW")):
+        columns = f"keyspace_name, {noun}_name, id, gc_grace_seconds, compaction"
+        for (text,) in ring.texts(f"SELECT JSON {columns} FROM system_schema.{noun}s"):
+            keyspace, name, table_id, grace, compaction = json.loads(text).values()
+            if keyspace not in SYSTEM:
+                yield {
+                    "part": [keyspace, name], "kind": kind, "folder": f"{name}-{table_id.replace('-', '')}",
+                    "grace": grace, "has_windows": "TimeWindow" in compaction["class"],
+                }  # fmt: skip
+
+
 def export(ring: RingSession, out: BinaryIO, *, as_rows: bool) -> None:
     """Write the stream. The schema is read after the snapshot, so it knows every column that the files have."""
 
@@ -120,16 +134,8 @@ def export(ring: RingSession, out: BinaryIO, *, as_rows: bool) -> None:
         write(exported(ring, only_roles=False))
         return
     with closing(import_module("sstables").RingSnapshot()) as snapshot:
-        tables = [
-            (keyspace.decode(), name.decode(), table_id.hex())
-            for kind in ("table", "view")
-            for keyspace, name, table_id in ring.session.execute(
-                f"SELECT keyspace_name, {kind}_name, id FROM system_schema.{kind}s"
-            )
-            if keyspace.decode() not in SYSTEM
-        ]
-        replicas = ring.replicas()
-        snapshot.check({keyspace: replicas[keyspace] for keyspace, _, _ in tables})
+        tables, replicas = list(tables_of(ring)), ring.replicas()
+        snapshot.check({table["part"][0]: replicas[table["part"][0]] for table in tables})
         write([{"format": 2}, *exported(ring, only_roles=True)])
         print(f"Holds at least: {snapshot.write(tables, replicas, out)} tables", file=sys.stderr)
 
@@ -188,15 +194,26 @@ def create(ring: RingSession, schema: str) -> None:
     fitted, servers = schema, int(Path("/settings/nodes").read_text())
     if schema.startswith("CREATE KEYSPACE"):
         fitted = re.sub(r"(?<=: ')\d+(?=')", lambda factor: str(min(int(factor[0]), servers)), schema)
-    try:
-        for statement in re.split(r"(?<=;)\n(?=ALTER TABLE )", fitted):
+    for statement in re.split(r"(?<=;)\n(?=ALTER TABLE )", fitted):
+        try:
             ring.session.execute(statement)
-    except Exception as error:
-        if "already exists" not in str(error):
-            raise
-    else:
-        if fitted != schema:
-            print(f"Warning: The replication factor of {schema.split()[2]} is lowered to {servers}.", file=sys.stderr)
+        except Exception as error:
+            # An earlier attempt may have dropped the column, and may have added it again with an index.
+            if not re.search(r"already exists|Column .* was not found|Cannot drop column", str(error)):
+                raise
+        else:
+            if fitted != schema:
+                print(f"Warning: The replication factor of {schema.split()[2]} is now {servers}.", file=sys.stderr)
+
+
+def load_part(ring: RingSession, part: dict[str, Any], stream: BinaryIO) -> None:
+    """Import the files of one server. Tombstones must last until a table is whole: another server may lack them."""
+    alter = f"ALTER {part['kind']} {'.'.join(map(quoted, part['part']))} WITH gc_grace_seconds = "
+    if part["is_first"]:
+        ring.session.execute(f"{alter}{TWENTY_YEARS}")
+    import_module("sstables").load_part(part, stream, ring.replicas()[part["part"][0]])
+    if part["is_last"]:
+        ring.session.execute(f"{alter}{part['grace']}")
 
 
 def load(ring: RingSession, stream: BinaryIO) -> None:
@@ -204,7 +221,6 @@ def load(ring: RingSession, stream: BinaryIO) -> None:
     roles = {row[0].encode() for row in ring.texts("SELECT role FROM system_auth.roles")}
     declared: set[bytes] = set()  # in the source; its permissions come before its roles
     table: dict[str, Any] = {}
-    previous = None
     for line in lines_of(stream):
         if isinstance(line, list):
             cells = {
@@ -224,9 +240,7 @@ def load(ring: RingSession, stream: BinaryIO) -> None:
         elif "table" in line:
             table = line
         elif "part" in line:
-            replicas = ring.replicas()[line["part"][0]]
-            import_module("sstables").load_part(line, stream, replicas, follows_another=line["part"] == previous)
-            previous = line["part"]
+            load_part(ring, line, stream)
         else:
             create(ring, line["schema"])
     ring.flush()
@@ -320,6 +334,8 @@ def main(action: str, unit: str = "") -> None:
     """Run a hook."""
     sys.path.append(str(SSTABLES.parent))
     if action == "export":
+        if unit == "rows":
+            print("Warning: The backup has no exact number of rows to compare this count with.", file=sys.stderr)
         export(RingSession(), sys.stdout.buffer, as_rows=unit == "rows" or not SSTABLES.exists())
     elif action == "import":
         load(RingSession(), sys.stdin.buffer)

@@ -2,7 +2,7 @@
 
 POST /snapshots/TAG takes a snapshot and lists it, GET /snapshots/TAG/KEYSPACE/FOLDER/FILE reads it, DELETE removes it.
 GET /room has the usable bytes. PUT /staged/KEYSPACE/TABLE/FILE stores a file; DELETE /staged removes all.
-POST /import, /cleanup and /compact, each with /KEYSPACE/TABLE, run that command of nodetool.
+POST /import, /cleanup, /compact and /repair, each with /KEYSPACE/TABLE, run that command of nodetool.
 """
 
 from __future__ import annotations
@@ -39,6 +39,11 @@ def nodetool(*arguments: str | Path) -> None:
     ran = subprocess.run(["nodetool", *arguments], capture_output=True, text=True, check=False)
     if ran.returncode:
         raise OSError(f"nodetool {arguments[0]}: {' '.join((ran.stderr or ran.stdout).split())[:300]}")
+
+
+def staged(keyspace: str, table: str) -> Path:
+    """Return the folder of an import. Without an ID in its name, Cassandra would skip the files of indexes."""
+    return STAGED / keyspace / f"{table}-{'0' * 32}"
 
 
 def take_snapshot(tag: str) -> list[tuple[str, str, str, int]]:
@@ -80,16 +85,18 @@ class SnapshotHandler(BaseHTTPRequestHandler):
             case ["GET", "room"]:
                 return shutil.disk_usage(VOLUME).free - RESERVE
             case ["PUT", "staged", keyspace, table, name]:
-                self._receive(STAGED / keyspace / table / name)
+                self._receive(staged(keyspace, table) / name)
             case ["DELETE", "staged"]:
                 shutil.rmtree(STAGED, ignore_errors=True)
             case ["POST", "import", keyspace, table]:  # it verifies the checksums, and moves the files
-                nodetool("import", "--no-tokens", keyspace, table, STAGED / keyspace / table)
-                if left := list((STAGED / keyspace / table).glob("*-Data.db")):
+                nodetool("import", "--no-tokens", keyspace, table, staged(keyspace, table))
+                if left := list(staged(keyspace, table).glob("*-Data.db")):
                     raise OSError(f"{left[0].name} of {keyspace}.{table} was not imported.")
                 shutil.rmtree(STAGED)
             case ["POST", "cleanup" | "compact" as command, keyspace, table]:
                 nodetool(command, keyspace, table)
+            case ["POST", "repair", keyspace, table]:
+                nodetool("repair", "--full", keyspace, table)
             case _:
                 raise OSError("There is no such request.")
         return None

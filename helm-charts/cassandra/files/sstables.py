@@ -112,16 +112,18 @@ class RingSnapshot:
             sys.exit(f"The other servers may lack rows of one that took no snapshot. {self.failures[0]}")
         print(f"Warning: Writes below QUORUM may be missing with one server. {self.failures[0]}", file=sys.stderr)
 
-    def write(self, tables: Iterable[tuple[str, str, str]], replicas: Mapping[str, int], out: BinaryIO) -> int:
-        """Write the parts of tables, each given by keyspace, name and ID, and the end. Return how many have data."""
+    def write(self, tables: Iterable[Mapping[str, Any]], replicas: Mapping[str, int], out: BinaryIO) -> int:
+        """Write the parts of tables, as `tables_of` in hooks.py has them, and the end. Return how many have data."""
         total, filled = 0, 0
-        for keyspace, table, table_id in tables:
-            folder = f"{table}-{table_id}"
-            filled += bool(self.files[keyspace, folder])
+        for table in tables:
+            keyspace, folder = table["part"][0], table["folder"]
+            holders = self.files[keyspace, folder]
+            filled += bool(holders)
             # The size of the ring if each of its servers has every row, else 0.
             mirrors = len(self.servers) if replicas[keyspace] >= len(self.servers) and not self.failures else 0
-            for server, files in self.files[keyspace, folder].items():
-                part = {"part": [keyspace, table], "server": server.number, "mirrors": mirrors, "files": files}
+            for number, (server, files) in enumerate(holders.items(), 1):
+                part = {**table, "server": server.number, "mirrors": mirrors, "files": files}
+                part |= {"is_first": number == 1, "is_last": number == len(holders)}
                 out.write(json.dumps(part).encode() + b"\n")
                 for name, size in files.items():
                     with server.open("GET", f"{self.path}/{keyspace}/{folder}/{name}") as connection:
@@ -142,11 +144,12 @@ def staging(servers: list[RingServer]) -> Iterator[None]:
             ask_all(servers, "DELETE", "/staged")
 
 
-def load_part(part: Mapping[str, Any], stream: BinaryIO, replicas: int, *, follows_another: bool) -> None:
+def load_part(part: Mapping[str, Any], stream: BinaryIO, replicas: int) -> None:
     """Import a part into a keyspace with this many replicas.
 
-    Where every server had and gets every row, it goes to the server of the same number. Otherwise the tokens differ, so
-    it goes to all. Each then drops what it does not own, and merges the rest with the table's earlier parts.
+    Where every server had and gets every row, it goes to the server of the same number; a repair then stands in for the
+    hints. Otherwise it goes to all, since the tokens differ. Each drops what it does not own, and merges the rest with
+    the table's earlier parts, unless that would merge time windows.
     """
     servers, table, size = ring_servers(), "/".join(part["part"]), sum(part["files"].values())
     is_one_to_one = part["mirrors"] == len(servers) <= replicas
@@ -165,5 +168,8 @@ def load_part(part: Mapping[str, Any], stream: BinaryIO, replicas: int, *, follo
         ask_all(targets, "POST", f"/import/{table}")
     if replicas < len(servers):
         ask_all(targets, "POST", f"/cleanup/{table}")
-    if follows_another and not is_one_to_one:
+    if is_one_to_one:
+        if part["is_last"] and len(servers) > 1:
+            ask_all(targets, "POST", f"/repair/{table}")
+    elif not part["is_first"] and not part["has_windows"]:
         ask_all(targets, "POST", f"/compact/{table}")

@@ -6,7 +6,7 @@
 {{- end }}
 {{ include "common.clientService" (dict "context" . "name" "cql" "port" 9042 "service" dict) }}
 ---
-{{ include "kit.network" (dict "context" . "named" (dict "cql" 9042 "internode" 7000) "ports" (list "cql") "inner" (list "internode" "cql")) }}
+{{ include "kit.network" (dict "context" . "named" (dict "cql" 9042 "internode" 7000) "ports" (list "cql") "inner" (list "internode" "cql" "snapshots")) }}
 ---
 {{- if .Values.networkPolicy.enabled }}
 # The portal's backup jobs run in this namespace, and are no part of the release.
@@ -19,7 +19,9 @@ spec:
     matchLabels:
       {{- include "common.selector" (dict "context" .) | nindent 6 }}
   policyTypes: [Ingress]
-  ingress: [{ports: [{port: snapshots}], from: [{podSelector: {}}]}]
+  ingress:
+    - ports: [{port: snapshots}]
+      from: [{podSelector: {matchExpressions: [{key: anywhere/backup-repository, operator: Exists}]}}]
 ---
 {{- end }}
 {{ include "kit.configMap" (dict "context" . "tls" (include "common.hasTls" .) "texts" (dict "nodes" (toString .Values.replicas) "cassandra.yaml" (print (include "cassandra.configuration" .) "\n"))) }}

@@ -82,12 +82,16 @@ def test_backups_go_between_rings_of_three_and_of_one(grown, release, tmp_path):
             f"DELETE FROM {table} WHERE id = 0",
         )
     of_three = hook(grown, "export")
+    assert of_three.count(b'{"part": ["app", "times"]') == 3
     as_rows = hook(grown, "export", chart=chart_at("d2877d16", tmp_path, "cassandra"))
 
     single = release("single", "cassandra")
     single.bring_up(CHEAP, seconds=1800)
     hook(single, "import", of_three)
     assert stored(single, "app") == stored(single, "ear") == ROWS
+    with as_admin(single) as admin:
+        grace = "SELECT gc_grace_seconds FROM system_schema.tables WHERE keyspace_name = 'app'"
+        assert admin.execute(grace).all() == [(864000,)]
     of_one = hook(single, "export")
     run(single, "TRUNCATE app.times")
     hook(single, "import", as_rows)
