@@ -29,6 +29,14 @@ read_ends() {
   [ -n "$ends" ] || fail "Kafka does not answer: $(head -n 1 <<<"$said")"
 }
 
+# Prints NAME PARTITIONS REPLICAS SETTINGS with tabs. The description of a topic would also have the settings of the brokers.
+list() {
+  { kafka configs --describe --entity-type topics && kafka topics --describe; } | awk -v OFS='\t' '
+    /^Dynamic configs for topic / {topic = $5}
+    / sensitive=/ && $1 !~ /throttled|=$/ {settings[topic] = settings[topic] " " $1}
+    /^Topic: / && $2 !~ /^__/ {print $2, $6, $8, substr(settings[$2], 2)}' | sort
+}
+
 create() {
   local options=() setting
   [ "$1" = 0 ] || options=(--partitions "$1")
@@ -97,9 +105,7 @@ reset_offsets() {
 }
 
 case $verb in
-  list)
-    kafka topics --describe |
-      sed -nE '/^Topic: __/d; s/,([a-z0-9.]+=)/ \1/g; s/^Topic: ([^\t]+).*PartitionCount: ([0-9]+).*ReplicationFactor: ([0-9]+).*Configs: *([^\t]*).*/\1\t\2\t\3\t\4/p' | sort ;;
+  list) list ;;
   create) create "${@:3}" ;;
   change) change "${@:3}" ;;
   delete)

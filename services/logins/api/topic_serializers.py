@@ -92,7 +92,7 @@ class TopicRecordsIn(TopicIn):
     """Which records are read."""
 
     partition = _partition()
-    count = serializers.IntegerField(min_value=1, max_value=20, default=10, help_text="For each partition.")
+    count = serializers.IntegerField(min_value=1, max_value=20, default=10)
 
 
 class TopicRecordOut(Out):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from uuid import UUID
 
-from drf_spectacular.utils import extend_schema
+from drf_spectacular.utils import OpenApiParameter, extend_schema
 from rest_framework.response import Response
 
 from anywhere.lib.api.views import ApiRequest, ApiView
@@ -12,6 +12,12 @@ from anywhere.operations.api.serializers import OperationOut
 from services.core.access import get_service
 from services.logins.api import topic_serializers as shapes
 from services.logins.topics import actions, live
+
+RECORDS = [
+    OpenApiParameter("name", str, required=True, description="The topic."),
+    OpenApiParameter("partition", int, description="By default, the first three that were written to."),
+    OpenApiParameter("count", int, description="How many of each partition: by default 10, and at most 20."),
+]
 
 
 class CreateTopic(ApiView):
@@ -67,11 +73,11 @@ class RestoreTopic(ApiView):
 class TopicRecords(ApiView):
     """The latest records of a topic."""
 
-    @extend_schema(operation_id="topics_records", parameters=[shapes.TopicRecordsIn], responses=shapes.TopicRecordsOut)
+    @extend_schema(operation_id="topics_records", parameters=RECORDS, responses=shapes.TopicRecordsOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return them to those who may reveal credentials. Each read is in the audit trail."""
         service = get_service(request.user, id, to="reveal")
         live.check_reader(service, request.user)
-        query = shapes.TopicRecordsIn(data=request.query_params.dict())
+        query = shapes.TopicRecordsIn(data={key: value for key, value in request.query_params.items() if value})
         query.is_valid(raise_exception=True)
         return self.show(shapes.TopicRecordsOut, live.latest_records(service, request.user, **query.validated_data))

@@ -110,7 +110,7 @@ def test_a_topic_is_created_and_changed_and_a_mistake_changes_nothing(aw, events
     assert events.settings("a.b").items() >= {"retention.ms": "604800000", "flush.ms": "5000"}.items()
     assert [len(events.partitions()[topic]) for topic in ("a.b", "a-b")] == [4, 1]
     (listed,) = (row for row in rows(aw, events.name, "databases") if row[1] == "a-b")
-    assert listed[2:4] == ["1", "1"] and "cleanup.policy=compact,delete" in listed[4].split()
+    assert listed[2:] == ["1", "1", "cleanup.policy=compact,delete"]
 
 
 def test_the_latest_records_are_shown_as_text(aw, events):

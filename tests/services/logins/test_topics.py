@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from practice.simulated import STDERR, SimulatedResult
+from anywhere.accounts.models import AuditEntry
+from practice.simulated import STDERR, STDOUT, SimulatedResult
 from services.backups.models import BackupSchedule
 from services.logins.topics import rules
 from tests.services.logins.conftest import with_pod, with_topics
@@ -69,6 +70,15 @@ def test_bad_input_is_refused(team, events, path, body):
 def test_a_time_reaches_the_server_in_utc(team, events):
     team.post(events, "topics/reset-offsets", name="a", group="b c", to="2027-01-01T02:00+01:00", partition=0)
     assert team.ran == [["reset-offsets", "a", "0", "b c", "2027-01-01T01:00:00.000Z"]]
+
+
+def test_a_read_of_records_is_audited(team, events):
+    team.world.cell.commands = lambda _, __, words: SimulatedResult(
+        0, 0, [(STDOUT, f"record\t0\t7\t0\t{words[2:]}\t\n")]
+    )
+    answer = team.client.get(f"/api/v1/services/{events.pk}/topics/records/?name=orders&partition=0&count=4").json()
+    assert [(one["key"], one["value"]) for one in answer["results"]] == [("['orders', '0', '4']", "")]
+    assert AuditEntry.objects.get(action="service.read_records").detail["topic"] == "orders"
 
 
 def test_records_with_any_time_and_bytes_are_text():

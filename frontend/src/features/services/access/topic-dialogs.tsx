@@ -46,42 +46,44 @@ export function TopicDialog({ topic, onClose }: { topic?: Topic; onClose: () => 
       onClose={onClose}
       onConfirm={() => settings && follow(send(settings))}
     >
-      {!topic && (
+      <div className="stack">
+        {!topic && (
+          <Field
+            label="Name"
+            autoComplete="off"
+            errors={fieldErrors(error).name}
+            value={name}
+            onChange={({ target }) => setName(target.value)}
+          />
+        )}
         <Field
-          label="Name"
-          autoComplete="off"
-          errors={fieldErrors(error).name}
-          value={name}
-          onChange={({ target }) => setName(target.value)}
+          label={topic ? 'Partitions' : 'Partitions (optional)'}
+          type="number"
+          min={topic?.partitions ?? 1}
+          help="They can be added, but not removed. Adding some sends a key’s new records to another partition."
+          errors={fieldErrors(error).partitions}
+          value={partitions}
+          onChange={({ target }) => setPartitions(target.value)}
         />
-      )}
-      <Field
-        label={topic ? 'Partitions' : 'Partitions (optional)'}
-        type="number"
-        min={topic?.partitions ?? 1}
-        help="They can be added, but not removed. Adding some sends a key’s new records to another partition."
-        errors={fieldErrors(error).partitions}
-        value={partitions}
-        onChange={({ target }) => setPartitions(target.value)}
-      />
-      <div className={settings ? 'field' : 'field err'}>
-        <label htmlFor={id}>Settings (optional)</label>
-        <textarea
-          className="in area mono"
-          id={id}
-          rows={4}
-          spellCheck={false}
-          aria-invalid={!settings}
-          aria-describedby={`${id}-help`}
-          value={text}
-          onChange={({ target }) => setText(target.value)}
-        />
-        <span className="help" id={`${id}-help`}>
-          Write one on each line, such as retention.ms=86400000 for a day.
-          {topic && ' A removed one returns to its default. A lower retention deletes records.'}
-        </span>
+        <div className={settings ? 'field' : 'field err'}>
+          <label htmlFor={id}>Settings (optional)</label>
+          <textarea
+            className="in area mono"
+            id={id}
+            rows={4}
+            spellCheck={false}
+            aria-invalid={!settings}
+            aria-describedby={`${id}-help`}
+            value={text}
+            onChange={({ target }) => setText(target.value)}
+          />
+          <span className="help" id={`${id}-help`}>
+            Write one on each line, such as retention.ms=86400000 for a day.
+            {topic && ' A removed one returns to its default. A lower retention deletes records.'}
+          </span>
+        </div>
+        <FormProblem error={error} fields={['name', 'partitions']} />
       </div>
-      <FormProblem error={error} fields={['name', 'partitions']} />
     </ConfirmDialog>
   )
 }
@@ -111,49 +113,51 @@ export function ResetOffsetsDialog({ topic, onClose }: { topic: Topic; onClose: 
       onClose={onClose}
       onConfirm={() => follow(reset.mutateAsync({ name: topic.name, group, to, partition: numberOrNull(partition) }))}
     >
-      <Field
-        label="Consumer group"
-        autoComplete="off"
-        help="Stop its consumers first. They will read records again, or skip some. The log keeps the former offsets."
-        value={group}
-        onChange={({ target }) => setGroup(target.value)}
-      />
-      <div className="field">
-        <label htmlFor={id}>Go on from</label>
-        <select
-          className="in"
-          id={id}
-          value={position}
-          onChange={({ target }) => {
-            setPosition(target.value)
-            setValue('')
-          }}
-        >
-          {Object.entries(positions).map(([key, label]) => (
-            <option key={key} value={key}>
-              {label}
-            </option>
-          ))}
-        </select>
-      </div>
-      {hasValue && (
+      <div className="stack">
         <Field
-          label={isTime ? 'Time' : 'Offset'}
-          type={isTime ? 'datetime-local' : 'number'}
-          step={1}
-          value={value}
-          onChange={({ target }) => setValue(target.value)}
+          label="Consumer group"
+          autoComplete="off"
+          help="Stop its consumers first. They will read records again, or skip some. The log keeps the former offsets."
+          value={group}
+          onChange={({ target }) => setGroup(target.value)}
         />
-      )}
-      <Field
-        label="Partition (optional)"
-        type="number"
-        min={0}
-        max={topic.partitions - 1}
-        help="By default all."
-        value={partition}
-        onChange={({ target }) => setPartition(target.value)}
-      />
+        <div className="field">
+          <label htmlFor={id}>Go on from</label>
+          <select
+            className="in"
+            id={id}
+            value={position}
+            onChange={({ target }) => {
+              setPosition(target.value)
+              setValue('')
+            }}
+          >
+            {Object.entries(positions).map(([key, label]) => (
+              <option key={key} value={key}>
+                {label}
+              </option>
+            ))}
+          </select>
+        </div>
+        {hasValue && (
+          <Field
+            label={isTime ? 'Time' : 'Offset'}
+            type={isTime ? 'datetime-local' : 'number'}
+            step={1}
+            value={value}
+            onChange={({ target }) => setValue(target.value)}
+          />
+        )}
+        <Field
+          label="Partition (optional)"
+          type="number"
+          min={0}
+          max={topic.partitions - 1}
+          help="By default all."
+          value={partition}
+          onChange={({ target }) => setPartition(target.value)}
+        />
+      </div>
     </ConfirmDialog>
   )
 }
@@ -175,29 +179,31 @@ export function RestoreTopicDialog({ topic, onClose }: { topic?: Topic; onClose:
       onClose={onClose}
       onConfirm={() => follow(restore.mutateAsync({ name, new_name: newName, at: at ? new Date(at).toJSON() : null }))}
     >
-      <Field
-        label="Topic in the backup"
-        autoComplete="off"
-        errors={fieldErrors(restore.error).name}
-        value={name}
-        onChange={({ target }) => setName(target.value)}
-      />
-      <Field
-        label="New topic"
-        autoComplete="off"
-        help="A name that is free. The volumes need room for its records. It gets no consumer offsets."
-        errors={fieldErrors(restore.error).new_name}
-        value={newName}
-        onChange={({ target }) => setNewName(target.value)}
-      />
-      <Field
-        label="Newest backup up to (optional)"
-        type="datetime-local"
-        step={1}
-        value={at}
-        onChange={({ target }) => setAt(target.value)}
-      />
-      <FormProblem error={restore.error} fields={['name', 'new_name']} />
+      <div className="stack">
+        <Field
+          label="Topic in the backup"
+          autoComplete="off"
+          errors={fieldErrors(restore.error).name}
+          value={name}
+          onChange={({ target }) => setName(target.value)}
+        />
+        <Field
+          label="New topic"
+          autoComplete="off"
+          help="A name that is free. The volumes need room for its records. It gets no consumer offsets."
+          errors={fieldErrors(restore.error).new_name}
+          value={newName}
+          onChange={({ target }) => setNewName(target.value)}
+        />
+        <Field
+          label="Newest backup up to (optional)"
+          type="datetime-local"
+          step={1}
+          value={at}
+          onChange={({ target }) => setAt(target.value)}
+        />
+        <FormProblem error={restore.error} fields={['name', 'new_name']} />
+      </div>
     </ConfirmDialog>
   )
 }
