@@ -16001,10 +16001,7 @@ paths:
         name: count
         schema:
           type: integer
-          maximum: 20
-          minimum: 1
-          default: 10
-        description: For each partition.
+        description: 'How many of each partition: by default 10, and at most 20.'
       - in: path
         name: id
         schema:
@@ -16015,17 +16012,13 @@ paths:
         name: name
         schema:
           type: string
-          minLength: 1
-          maxLength: 249
-          pattern: ^(?!__)[A-Za-z0-9._-]+$
+        description: The topic.
         required: true
       - in: query
         name: partition
         schema:
           type: integer
-          maximum: 1000000
-          minimum: 0
-          nullable: true
+        description: By default, the first three that were written to.
       tags:
       - logins
       security:

@@ -25733,10 +25733,12 @@ export interface operations {
     topics_records: {
         parameters: {
             query: {
-                /** @description For each partition. */
+                /** @description How many of each partition: by default 10, and at most 20. */
                 count?: number;
+                /** @description The topic. */
                 name: string;
-                partition?: number | null;
+                /** @description By default, the first three that were written to. */
+                partition?: number;
             };
             header?: never;
             path: {
