@@ -5,7 +5,7 @@ import { Button } from '../../../components/button'
 import { Dialog } from '../../../components/dialog'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { QueryView } from '../../../components/states'
-import { count, fullTime } from '../../../lib/format'
+import { count, instant } from '../../../lib/format'
 import { recordsQuery } from '../api/topics'
 import { useService } from '../use-service'
 import type { Topic } from './topic-dialogs'
@@ -62,7 +62,7 @@ export function RecordsDialog({ topic, onClose }: { topic: Topic; onClose: () =>
                 <tbody>
                   {results.map((record) => (
                     <tr key={`${record.partition} ${record.offset}`}>
-                      <td className="is-number">{record.at && fullTime(record.at)}</td>
+                      <td className="is-number">{record.at && instant(record.at, query.dataUpdatedAt)}</td>
                       <td data-l="Partition" className="is-number">
                         {record.partition}
                       </td>
