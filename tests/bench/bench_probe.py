@@ -1,4 +1,4 @@
-"""What the probe adds to an install of PostgreSQL, beside one query by kubectl. On the cluster of $KUBECONFIG."""
+"""What the probe adds to an install of PostgreSQL, Kafka and Cassandra. On the cluster of $KUBECONFIG."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from tests.bench.cluster import kubectl, portal_on_cluster, some_namespace, wait
 from tests.bench.result import Result
 
 PAIRS, GOAL_SECONDS = int(os.environ.get("ANYWHERE_BENCH_PAIRS", "5")), 1.0
+GOAL_RATIO = 3
 
 
 def measure() -> Iterator[Result]:
@@ -22,13 +23,17 @@ def measure() -> Iterator[Result]:
         return
     with portal_on_cluster() as (_, client), some_namespace() as space:
         pairs = [(_probe(client, space, f"db{number}"), _query(space, f"db{number}")) for number in range(PAIRS)]
+        others = {package: _probe(client, space, package, package) for package in ("kafka", "cassandra")}
     ours, peer = map(statistics.median, zip(*pairs, strict=True))
     note = f"peer: kubectl exec of one query; {PAIRS} pairs; load {os.getloadavg()[0]:.1f}"
     yield Result("Probe of PostgreSQL", ours, peer, "s", f"≤ {GOAL_SECONDS:g} s", ours <= GOAL_SECONDS, note)
+    for package, seconds in others.items():
+        name, met = f"Probe of {package.capitalize()}", seconds <= ours * GOAL_RATIO
+        yield Result(name, seconds, ours, "s", f"ratio ≤ {GOAL_RATIO}", met, "peer: that of PostgreSQL; one install")
 
 
-def _probe(client: Any, space: str, name: str) -> float:
-    body = {"package": "postgresql", "name": name, "cluster": "real", "namespace": space, "plan": "small"}
+def _probe(client: Any, space: str, name: str, package: str = "postgresql") -> float:
+    body = {"package": package, "name": name, "cluster": "real", "namespace": space, "plan": "small"}
     ended = wait_for(client, client.post("/api/v1/organizations/home/services/", json=body), pause=0.5)
     step = next(step for step in ended["steps"] if step["name"] == "probe")
     assert step["state"] == "done", step
