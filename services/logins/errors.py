@@ -52,7 +52,7 @@ def in_use(what: str, names: Iterable[str], way: str) -> AccessRefused:
 
 def topic_not_restored(why: str) -> OperationFailed:
     """Return the failure of the restore of one topic."""
-    kept = "The topics that existed are unchanged. If the import had begun, delete the new one before you try again."
+    kept = "The topics that existed are unchanged. If the import had begun, delete the new one before you retry."
     return OperationFailed(why, code="backup.restore_failed", title="The backup could not be restored", kept=kept)
 
 

@@ -55,7 +55,7 @@ def request_move(service: Service, user: User, cluster: Cluster, confirmed: Coll
 
 
 def check_operation(service: Service, kind: str, parent: Operation | None) -> None:
-    """Refuse to resume a service that a move has stopped: it would run beside its successor."""
-    move = selectors.active_move(service) if kind == "resume" and parent is None else None
+    """Refuse to resume a moving service, which would run beside its successor, and to change its topics too late."""
+    move = selectors.active_move(service) if kind in ("resume", "change_topic") and parent is None else None
     if move and move.memory.get("direction") != "back":
         raise operation_in_progress(move.kind, move.pk)

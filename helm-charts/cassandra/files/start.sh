@@ -12,7 +12,7 @@ say() { echo "start: $*" >&2; }
 data=/var/lib/cassandra
 ordinal=${HOSTNAME##*-}
 name=${HOSTNAME%-*}
-replace= founds=
+replace='' founds=''
 
 if [ -e $data/left ]; then
   say "this node has left the ring. To rejoin as a new node, delete its claim data-$HOSTNAME and its pod."
@@ -54,6 +54,7 @@ enter() {
     fi
     if has none "${others[@]}"; then say "waiting for the other nodes to respond"; sleep 5; continue; fi
     if ! ring=$(ring_at "${others[0]}"); then say "waiting for ${others[0]} to list the members of the ring"; sleep 5; continue; fi
+    # shellcheck disable=SC2086  # each address is a word
     for each in "${others[@]}"; do has "$each" $ring || gone+=(none); done
     if has none "${gone[@]}"; then say "waiting until all nodes are in the ring"; sleep 5; continue; fi
     for each in $ring; do has "$each" "${others[@]}" || gone+=("$each"); done

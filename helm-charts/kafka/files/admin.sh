@@ -1,6 +1,7 @@
+# shellcheck shell=bash
 # Runs Kafka's command-line tools as the internal user, with minimal memory. Sourced by other scripts.
 export KAFKA_HEAP_OPTS=-Xmx64m KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxMetaspaceSize=96m"
-export KAFKA_LOG4J_OPTS= KAFKA_JMX_OPTS=" " LOG_DIR=/tmp/logs EXTRA_ARGS=
+export KAFKA_LOG4J_OPTS='' KAFKA_JMX_OPTS=" " LOG_DIR=/tmp/logs EXTRA_ARGS=
 servers=${SERVERS:-$HOSTNAME.$DOMAIN:9094}
 login=/tmp/run/admin.properties
 

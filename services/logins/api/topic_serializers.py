@@ -24,7 +24,7 @@ def _partition() -> serializers.IntegerField:
 
 
 def _setting(*, allow_null: bool) -> serializers.RegexField:
-    messages = {"invalid": "Write it without spaces and backslashes."}
+    messages: dict[str, Any] = {"invalid": "Write it without spaces and backslashes."}
     return serializers.RegexField(r"^[!-\[\]-~]+$", max_length=1000, allow_null=allow_null, error_messages=messages)
 
 

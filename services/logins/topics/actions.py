@@ -8,7 +8,6 @@ from datetime import datetime
 from django.db import transaction
 
 from anywhere.accounts.models import User
-from anywhere.operations.errors import operation_in_progress
 from anywhere.operations.models import Operation
 from services.backups import selectors as backups
 from services.backups.models import RepositoryMethod
@@ -21,7 +20,6 @@ from services.core.selectors.effective_values import merged_values
 from services.logins import errors, selectors
 from services.logins.actions import start_access_operation
 from services.logins.topics import rules
-from services.moves.selectors import active_move
 
 
 def check_changeable(service: Service) -> None:
@@ -29,9 +27,7 @@ def check_changeable(service: Service) -> None:
     if reason := selectors.why_not(service, "topics"):
         raise errors.AccessRefused(reason)
     for check in extensions.OPERATION_CHECKS:
-        check(service, "procedure", None)
-    if move := active_move(service):
-        raise operation_in_progress(move.kind, move.pk)
+        check(service, "change_topic", None)
 
 
 def _locked(service: Service) -> Service:
@@ -46,7 +42,7 @@ def request_topic(
     """Return the operation that does the `verb`, which is create or change."""
     given = {"name": name, "partitions": partitions, "settings": settings}
     row, summary = _locked(service), f"{verb.capitalize()} the topic {name}"
-    return start_access_operation(row, user, f"{verb}_topic", summary, given)
+    return start_access_operation(row, user, "create_topic" if verb == "create" else "change_topic", summary, given)
 
 
 @transaction.atomic

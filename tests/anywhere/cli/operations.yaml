@@ -119,7 +119,6 @@ commands:
   topics reset-offsets: [topics_reset_offsets]
   topics restore: [topics_restore]
   topics records: [topics_records]
-  topics list: [reports_show]
   report: [reports_list, reports_cancel]
   services public: [public_show, public_open, public_close]
   users create: [users_create]

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from anywhere.accounts.models import AuditEntry
+from anywhere.operations import actions as operations
 from practice.simulated import STDERR, STDOUT, SimulatedResult
 from services.backups.models import BackupSchedule
 from services.logins.topics import rules
@@ -65,6 +66,13 @@ def test_a_backup_that_would_leave_the_topic_out_does_not_count(team, events):
 )
 def test_bad_input_is_refused(team, events, path, body):
     assert team.client.post(f"/api/v1/services/{events.pk}/{path}/", body, format="json").status_code == 400
+
+
+def test_nothing_changes_during_a_move(team, events):
+    given = {"services": [{"id": str(events.pk)}], "cluster": str(events.cluster_id)}
+    subject = ("move", events.pk, events.name)
+    operations.request(kind="move", organization=events.organization, subject=subject, requested_by=None, input=given)
+    assert team.post(events, "topics", name="a") == "operation.in_progress"
 
 
 def test_a_time_reaches_the_server_in_utc(team, events):
