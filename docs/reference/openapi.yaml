@@ -11799,6 +11799,56 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/change-topic/:
+    post:
+      operationId: topics_change
+      description: Return the operation that changes its settings and adds partitions.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - logins
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ChangeTopicRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/channel/:
     get:
       operationId: services_channel
@@ -12344,6 +12394,56 @@ paths:
           application/json:
             schema:
               $ref: '#/components/schemas/DeleteDatabaseRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/delete-topic/:
+    post:
+      operationId: topics_delete
+      description: Return the operation that takes a backup and deletes it.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - logins
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/DeleteTopicRequest'
         required: true
       security:
       - token: []
@@ -14815,6 +14915,57 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/services/{id}/reset-offsets/:
+    post:
+      operationId: topics_reset_offsets
+      description: Return the operation that resets them; it fails while the group
+        has consumers.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - logins
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ResetOffsetsRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/services/{id}/restart/:
     post:
       operationId: services_restart
@@ -14906,6 +15057,57 @@ paths:
           application/json:
             schema:
               $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/restore-topic/:
+    post:
+      operationId: topics_restore
+      description: Return the operation that imports its settings and records into
+        a new topic.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - logins
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/RestoreTopicRequest'
+        required: true
       security:
       - token: []
       - cookieAuth: []
@@ -15891,106 +16093,6 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
-  /api/v1/services/{id}/topics/change/:
-    post:
-      operationId: topics_change
-      description: Return the operation that changes its settings and adds partitions.
-      parameters:
-      - in: header
-        name: Idempotency-Key
-        schema:
-          type: string
-          minLength: 1
-          maxLength: 200
-          pattern: ^[ -~]+$
-        description: The same key with the same body replays the first response, for
-          24 hours.
-      - in: header
-        name: If-Match
-        schema:
-          type: string
-        description: The ETag of this resource or, for an action, of its parent resource.
-          If the ETag has changed, the response is 412.
-      - in: path
-        name: id
-        schema:
-          type: string
-          format: uuid
-        required: true
-      tags:
-      - logins
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: '#/components/schemas/ChangeTopicRequest'
-        required: true
-      security:
-      - token: []
-      - cookieAuth: []
-      responses:
-        '202':
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/Operation'
-          description: ''
-        default:
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-          description: A refusal, with a stable code.
-  /api/v1/services/{id}/topics/delete/:
-    post:
-      operationId: topics_delete
-      description: Return the operation that takes a backup and deletes it.
-      parameters:
-      - in: header
-        name: Idempotency-Key
-        schema:
-          type: string
-          minLength: 1
-          maxLength: 200
-          pattern: ^[ -~]+$
-        description: The same key with the same body replays the first response, for
-          24 hours.
-      - in: header
-        name: If-Match
-        schema:
-          type: string
-        description: The ETag of this resource or, for an action, of its parent resource.
-          If the ETag has changed, the response is 412.
-      - in: path
-        name: id
-        schema:
-          type: string
-          format: uuid
-        required: true
-      tags:
-      - logins
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: '#/components/schemas/DeleteTopicRequest'
-        required: true
-      security:
-      - token: []
-      - cookieAuth: []
-      responses:
-        '202':
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/Operation'
-          description: ''
-        default:
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-          description: A refusal, with a stable code.
   /api/v1/services/{id}/topics/records/:
     get:
       operationId: topics_records
@@ -16030,108 +16132,6 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/TopicRecords'
-          description: ''
-        default:
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-          description: A refusal, with a stable code.
-  /api/v1/services/{id}/topics/reset-offsets/:
-    post:
-      operationId: topics_reset_offsets
-      description: Return the operation that resets them; it fails while the group
-        has consumers.
-      parameters:
-      - in: header
-        name: Idempotency-Key
-        schema:
-          type: string
-          minLength: 1
-          maxLength: 200
-          pattern: ^[ -~]+$
-        description: The same key with the same body replays the first response, for
-          24 hours.
-      - in: header
-        name: If-Match
-        schema:
-          type: string
-        description: The ETag of this resource or, for an action, of its parent resource.
-          If the ETag has changed, the response is 412.
-      - in: path
-        name: id
-        schema:
-          type: string
-          format: uuid
-        required: true
-      tags:
-      - logins
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: '#/components/schemas/ResetOffsetsRequest'
-        required: true
-      security:
-      - token: []
-      - cookieAuth: []
-      responses:
-        '202':
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/Operation'
-          description: ''
-        default:
-          content:
-            application/problem+json:
-              schema:
-                $ref: '#/components/schemas/Problem'
-          description: A refusal, with a stable code.
-  /api/v1/services/{id}/topics/restore/:
-    post:
-      operationId: topics_restore
-      description: Return the operation that imports its settings and records into
-        a new topic.
-      parameters:
-      - in: header
-        name: Idempotency-Key
-        schema:
-          type: string
-          minLength: 1
-          maxLength: 200
-          pattern: ^[ -~]+$
-        description: The same key with the same body replays the first response, for
-          24 hours.
-      - in: header
-        name: If-Match
-        schema:
-          type: string
-        description: The ETag of this resource or, for an action, of its parent resource.
-          If the ETag has changed, the response is 412.
-      - in: path
-        name: id
-        schema:
-          type: string
-          format: uuid
-        required: true
-      tags:
-      - logins
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: '#/components/schemas/RestoreTopicRequest'
-        required: true
-      security:
-      - token: []
-      - cookieAuth: []
-      responses:
-        '202':
-          content:
-            application/json:
-              schema:
-                $ref: '#/components/schemas/Operation'
           description: ''
         default:
           content:

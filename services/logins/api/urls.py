@@ -11,9 +11,9 @@ urlpatterns = [
     path("services/<uuid:id>/databases/", views.Databases.as_view()),
     path("services/<uuid:id>/delete-database/", views.DeleteDatabase.as_view()),
     path("services/<uuid:id>/topics/", topic_views.CreateTopic.as_view()),
-    path("services/<uuid:id>/topics/change/", topic_views.ChangeTopic.as_view()),
-    path("services/<uuid:id>/topics/delete/", topic_views.DeleteTopic.as_view()),
-    path("services/<uuid:id>/topics/reset-offsets/", topic_views.ResetOffsets.as_view()),
-    path("services/<uuid:id>/topics/restore/", topic_views.RestoreTopic.as_view()),
+    path("services/<uuid:id>/change-topic/", topic_views.ChangeTopic.as_view()),
+    path("services/<uuid:id>/delete-topic/", topic_views.DeleteTopic.as_view()),
+    path("services/<uuid:id>/reset-offsets/", topic_views.ResetOffsets.as_view()),
+    path("services/<uuid:id>/restore-topic/", topic_views.RestoreTopic.as_view()),
     path("services/<uuid:id>/topics/records/", topic_views.TopicRecords.as_view()),
 ]

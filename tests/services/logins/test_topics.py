@@ -26,42 +26,42 @@ def events(team):
 
 def test_only_a_declared_topic_changes_the_values(team, events):
     change = {"partitions": 6, "settings": {"flush.ms": None, "retention.ms": "7"}}
-    assert (team.post(events, "topics/change", name="clicks", **change).state, events.generation) == ("succeeded", 1)
-    assert team.post(events, "topics/change", name="orders", **change).state == "succeeded"
+    assert (team.post(events, "change-topic", name="clicks", **change).state, events.generation) == ("succeeded", 1)
+    assert team.post(events, "change-topic", name="orders", **change).state == "succeeded"
     assert events.values["topics"]["declared"] == [ORDERS | {"partitions": 6, "settings": {"retention.ms": "7"}}]
     assert team.ran == [["change", name, "6", "flush.ms", "retention.ms=7"] for name in ("clicks", "orders")]
 
 
 def test_a_setting_that_the_server_refuses_stays_out_of_the_values(team, events):
     team.world.cell.commands = lambda *_: SimulatedResult(1, 0, [(STDERR, "Unknown topic config name: flash.ms")])
-    ended = team.post(events, "topics/change", name="orders", settings={"flash.ms": "1"})
+    ended = team.post(events, "change-topic", name="orders", settings={"flash.ms": "1"})
     assert (ended.error["detail"], events.generation) == ("Unknown topic config name: flash.ms", 1)
 
 
 def test_a_deletion_needs_the_name_and_a_word_on_the_backup(team, events):
     asked = {"name": "orders", "confirm": "orders", "skip_backup": True}
-    assert team.post(events, "topics/delete", **asked | {"skip_backup": False}) == "access.not_possible"
-    assert isinstance(team.post(events, "topics/delete", **asked | {"confirm": ""}), str)
-    assert team.post(events, "topics/delete", **asked).state == "succeeded"
+    assert team.post(events, "delete-topic", **asked | {"skip_backup": False}) == "access.not_possible"
+    assert isinstance(team.post(events, "delete-topic", **asked | {"confirm": ""}), str)
+    assert team.post(events, "delete-topic", **asked).state == "succeeded"
     assert (team.ran, events.values) == ([["delete", "orders"]], {"topics": {"declared": []}})
 
 
 def test_a_backup_that_would_leave_the_topic_out_does_not_count(team, events):
     BackupSchedule.objects.update_or_create(service=events, defaults={"enabled": True, "saved_at": events.created_at})
     body = {"name": "clicks", "confirm": "clicks"}
-    answer = team.client.post(f"/api/v1/services/{events.pk}/topics/delete/", body, format="json")
+    answer = team.client.post(f"/api/v1/services/{events.pk}/delete-topic/", body, format="json")
     assert "leave out the records of clicks" in answer.json()["detail"]
 
 
 @pytest.mark.parametrize(
     ("path", "body"),
     [
-        ("topics/delete", {"name": ".*"}),
-        ("topics/delete", {"name": "__consumer_offsets"}),
+        ("delete-topic", {"name": ".*"}),
+        ("delete-topic", {"name": "__consumer_offsets"}),
         ("topics", {"name": "a", "settings": {"--topic": "b"}}),
-        ("topics/change", {"name": "a", "settings": {"flush.ms": "1\nretention.ms=1"}}),
-        ("topics/change", {"name": "a"}),
-        ("topics/reset-offsets", {"name": "a", "group": "b", "to": "-1"}),
+        ("change-topic", {"name": "a", "settings": {"flush.ms": "1\nretention.ms=1"}}),
+        ("change-topic", {"name": "a"}),
+        ("reset-offsets", {"name": "a", "group": "b", "to": "-1"}),
     ],
 )
 def test_bad_input_is_refused(team, events, path, body):
@@ -76,7 +76,7 @@ def test_nothing_changes_during_a_move(team, events):
 
 
 def test_a_time_reaches_the_server_in_utc(team, events):
-    team.post(events, "topics/reset-offsets", name="a", group="b c", to="2027-01-01T02:00+01:00", partition=0)
+    team.post(events, "reset-offsets", name="a", group="b c", to="2027-01-01T02:00+01:00", partition=0)
     assert team.ran == [["reset-offsets", "a", "0", "b c", "2027-01-01T01:00:00.000Z"]]
 
 

@@ -30,7 +30,7 @@ def _settings(texts: list[str] | None) -> dict[str, str]:
 
 def _request(service: tuple[str, str, str], path: str, body: dict[str, Any], wait: bool, timeout: float) -> int:
     client = connected()
-    operation = client.post(f"services/{client.service(*service)['id']}/topics/{path}", body)
+    operation = client.post(f"services/{client.service(*service)['id']}/{path}/", body)
     code = output.follow(client, operation, wait, timeout)
     if wait and not output.options.json:
         for line in (client.get(f"operations/{operation['id']}/")["result"] or {}).get("output", ()):
@@ -51,7 +51,7 @@ def create_topic(
 ) -> int:
     """Create a topic."""
     body = {"name": topic, "partitions": partitions, "settings": _settings(settings)}
-    return _request((name, cluster, namespace), "", body, wait, timeout)
+    return _request((name, cluster, namespace), "topics", body, wait, timeout)
 
 
 @app.command("change")
@@ -68,7 +68,7 @@ def change_topic(
 ) -> int:
     """Change a topic's settings, or add partitions. A lower retention deletes records."""
     body = {"name": topic, "partitions": partitions, "settings": dict.fromkeys(unset or ()) | _settings(settings)}
-    return _request((name, cluster, namespace), "change/", body, wait, timeout)
+    return _request((name, cluster, namespace), "change-topic", body, wait, timeout)
 
 
 @app.command("delete")
@@ -87,7 +87,7 @@ def delete_topic(
         danger = "No backup is taken first." if skip_backup else "Only a restore brings its records back."
         output.confirm(f"Delete the topic {topic} of {name}", danger)
     body = {"name": topic, "confirm": topic, "skip_backup": skip_backup}
-    return _request((name, cluster, namespace), "delete/", body, wait, timeout)
+    return _request((name, cluster, namespace), "delete-topic", body, wait, timeout)
 
 
 @app.command("records")
@@ -132,7 +132,7 @@ def reset_offsets(
     if not yes:
         output.confirm(f"Reset the offsets of {group} in {topic}", "It will read records again, or skip some.")
     body = {"name": topic, "group": group, "to": position, "partition": partition}
-    return _request((name, cluster, namespace), "reset-offsets/", body, wait, timeout)
+    return _request((name, cluster, namespace), "reset-offsets", body, wait, timeout)
 
 
 @app.command("restore")
@@ -148,4 +148,4 @@ def restore_topic(
 ) -> int:
     """Make a new topic with the settings and records that one has in a backup."""
     body = {"name": topic, "new_name": new, "at": times.moment(at).isoformat() if at else None}
-    return _request((name, cluster, namespace), "restore/", body, wait, timeout)
+    return _request((name, cluster, namespace), "restore-topic", body, wait, timeout)

@@ -25,19 +25,19 @@ export const useCreateTopic = (id: string) =>
   useRequest((body: TopicBody<string>) => api.post('/services/{id}/topics/', { path: { id }, body }))
 
 export const useChangeTopic = (id: string) =>
-  useRequest((body: TopicBody<string | null>) => api.post('/services/{id}/topics/change/', { path: { id }, body }))
+  useRequest((body: TopicBody<string | null>) => api.post('/services/{id}/change-topic/', { path: { id }, body }))
 
 export const useDeleteTopic = (id: string) =>
   useRequest((body: { name: string; confirm: string; skip_backup: boolean }) =>
-    api.post('/services/{id}/topics/delete/', { path: { id }, body }),
+    api.post('/services/{id}/delete-topic/', { path: { id }, body }),
   )
 
 export const useResetOffsets = (id: string) =>
   useRequest((body: { name: string; group: string; to: string; partition: number | null }) =>
-    api.post('/services/{id}/topics/reset-offsets/', { path: { id }, body }),
+    api.post('/services/{id}/reset-offsets/', { path: { id }, body }),
   )
 
 export const useRestoreTopic = (id: string) =>
   useRequest((body: { name: string; new_name: string; at: string | null }) =>
-    api.post('/services/{id}/topics/restore/', { path: { id }, body }),
+    api.post('/services/{id}/restore-topic/', { path: { id }, body }),
   )
