@@ -48,7 +48,7 @@ def measure() -> Iterator[Result]:
         shell("nodetool flush")
         waiting.wait_for(lambda: "blobs" not in shell("nodetool compactionstats"), "compaction has ended", PATIENCE)
         snapshot = shell(
-            "nodetool snapshot -t peer app >&2; sync; cd /var/lib/cassandra; echo data/app/*/snapshots/peer"
+            "nodetool snapshot -t peer app >&2; sync; cd /var/lib/cassandra; echo data/app/blobs-*/snapshots/peer"
         )
 
         restic = PlainRestic(space, Path(folder))
