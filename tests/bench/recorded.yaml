@@ -2,6 +2,9 @@
 backups:
   Backup of 2000 MB: {noise: 0.25, ratio: 0.92}
   Restore of 2000 MB: {noise: 0.25, ratio: 0.89}
+cassandra_backups:
+  Backup of 2000 MB: {noise: 0.25, ratio: 0.886}
+  Stored after 1 % more rows: {noise: 0.25, ratio: 0.0124}
 catalogue_search:
   search with a typing error in 10000 packages, p95: {noise: 1.0, ratio: 0.0067}
 chart_repository:
@@ -47,6 +50,9 @@ import:
   Copy of 500 MB: {noise: 0.25, ratio: 0.97}
 install_throughput:
   install throughput: {noise: 0.15, ratio: 0.839}
+kafka:
+  Consuming: {noise: 0.25, ratio: 1.01}
+  Producing: {noise: 0.25, ratio: 1.01}
 kafka_backups:
   Backup of 2000 MB: {noise: 0.25, ratio: 0.15}
   Peak memory of the reader: {noise: 0.25, ratio: 1.0}
@@ -76,7 +82,9 @@ postgresql_backups:
 previews:
   A preview: {noise: 0.25, ratio: 1.66}
 probe:
-  Probe of PostgreSQL: {noise: 0.5, ratio: 0.778}
+  Probe of Cassandra: {noise: 0.25, ratio: 2.79}
+  Probe of Kafka: {noise: 0.25, ratio: 23.0}
+  Probe of PostgreSQL: {noise: 0.5, ratio: 0.971}
 reverse_proxy:
   reverse proxy and web: {noise: 0.3, ratio: 1.48}
 services_list:
