@@ -23,6 +23,7 @@ CHECKS = {  # in their order: what a failure skips promises less than what came 
     "in": "Scale in",
     "alert": "Raise an alert",
     "upgrade": "Upgrade from the previous version",
+    "grow": "Grow from the smallest plan",
 }
 PROMISES = {"node": "Survives a node", "restore": "Restores", "rotate": "Rotates passwords"}
 LONG_PAUSE_SECONDS = 35

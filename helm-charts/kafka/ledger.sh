@@ -10,8 +10,8 @@ sasl.jaas.config=org.apache.kafka.common.security.$module required username="$(c
 request.timeout.ms=5000
 socket.connection.setup.timeout.ms=2000
 END
-[ ! -e certificates ] || printf '%s\n' ssl.truststore.type=PEM ssl.truststore.location=/binding/certificates >>"/tmp/$1"
-client="--bootstrap-server $(cat bootstrap-servers) --command-config /tmp/$1 --topic ledger"
+[ ! -e ca.crt ] || printf '%s\n' security.protocol=SASL_SSL ssl.truststore.type=PEM ssl.truststore.location=/binding/ca.crt >>"/tmp/$1"
+client="--bootstrap-server $(cat tls-bootstrap-servers 2>/dev/null || cat bootstrap-servers) --command-config /tmp/$1 --topic ledger"
 # shellcheck disable=SC2086
 case $1 in
 write) # The keys spread the records over all partitions. They are printed in order, so a partition that waits is a pause.

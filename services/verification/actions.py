@@ -18,6 +18,7 @@ from anywhere.operations.models import Operation
 from catalog.access import get_chart, get_offered, get_provider
 from catalog.models import Version
 from catalog.models.packages import INSTALLABLE
+from catalog.rules.management import management_of
 from services.builds import selectors as builds
 from services.core.actions.service_choices import validated_choice, values_of_new
 from services.core.actions.service_requests import check_cluster
@@ -113,8 +114,23 @@ def _suite_input(
             _check_values(get_offered(user, package, previous.version), plan, values)
         except UserFault:
             unchecked["upgrade"] = errors.PREVIOUS_UNFIT
+    if why_not := _why_no_growth(version, plan, values):
+        unchecked["grow"] = why_not
     before = str(previous.pk) if previous else ""
     return {"values": values, "previous": before, "unchecked": unchecked, "publish": suite.publish}
+
+
+def _why_no_growth(version: Version, plan: str, values: Mapping[str, Any]) -> str:
+    smallest = version.plans[0]["name"]
+    if smallest == plan:
+        return errors.NO_SMALLER_PLAN
+    if plan in management_of(version.definition, version.values, version.plans).refused_plan_changes.get(smallest, ()):
+        return errors.GROWTH_REFUSED
+    try:
+        _check_values(version, smallest, values)
+    except UserFault:
+        return errors.SMALLEST_UNFIT
+    return ""
 
 
 def _check_values(version: Version, plan: str | None, values: Mapping[str, Any]) -> None:

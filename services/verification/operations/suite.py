@@ -79,7 +79,7 @@ class Suite(Trial):
         methods = {
             "install": self._install, "backup": self._backup, "restore": self._restore, "rotate": self._rotate,
             "pod": self._pod, "all": self._all, "node": self._node, "out": self._out, "in": self._in,
-            "alert": self._alert, "upgrade": self._upgrade, "remove": self._remove,
+            "alert": self._alert, "upgrade": self._upgrade, "grow": self._grow, "remove": self._remove,
         }  # fmt: skip
         try:
             why_not = self.unchecked.get(part) or methods[part](step)
@@ -105,7 +105,7 @@ class Suite(Trial):
             "plan": plan, "plan_title": next(one["title"] for one in chart.plans if one["name"] == plan),
             "tested_at": format_time(timezone.now()), "kubernetes": (self.cluster.inventory or {}).get("version", ""),
             "left_out": self._progress("backup").get("left_out") or "",
-            "checks": [self._result(part) for part in conformance.CHECKS],
+            "checks": [self._result(part) for part in self.parts if part in conformance.CHECKS],
         }  # fmt: skip
         self.run.save_checkpoint(conformance=[*self.run.checkpoint.get("conformance", ()), result])
         if self.publish:
@@ -176,11 +176,11 @@ class Suite(Trial):
 
     # The checks
 
-    def _install_plan(self, step: str, name: str, chart: Version) -> None:
+    def _install_plan(self, step: str, name: str, chart: Version, plan: str = "") -> None:
         def request() -> Operation:
             _, operation = service_requests.request_install(
                 self.cluster.organization, self.user, cluster=self.cluster, version=chart, name=name,
-                namespace=self.run.input["namespace"], plan=self.declared["plan"], values=self.values,
+                namespace=self.run.input["namespace"], plan=plan or self.declared["plan"], values=self.values,
             )  # fmt: skip
             return self.unscheduled(operation)
 
@@ -329,13 +329,24 @@ class Suite(Trial):
         return ""
 
     def _upgrade(self, step: str) -> str:
-        name, progress = f"{self.name}-old", StepProgress(self.run, step)
-        progress.once("room", lambda: self.uninstall(step, self._service()))
-        self._install_plan(step, name, Version.objects.get(pk=self.previous))
-        with self._at(step, "-old") as check:
-            request = partial(service_requests.request_change, check.service, self.user, {"version": self.chart})
+        return self._change_another(step, "-old", Version.objects.get(pk=self.previous), "", {"version": self.chart})
+
+    def _grow(self, step: str) -> str:
+        smallest = self.chart.plans[0]["name"]
+        return self._change_another(step, "-grow", self.chart, smallest, {"plan": self.declared["plan"]})
+
+    def _change_another(self, step: str, suffix: str, chart: Version, plan: str, change: dict[str, Any]) -> str:
+        """Install a service in place of the earlier ones, and change it while the ledger writes."""
+        name = self.name + suffix
+        StepProgress(self.run, step).once("room", lambda: self.uninstall(step, self._last_installed()))
+        self._install_plan(step, name, chart, plan)
+        with self._at(step, suffix) as check:
+            request = partial(service_requests.request_change, check.service, self.user, change)
             self._measure(check, lambda: self._delegate(step, request, "change", name), earlier=set())
         return ""
+
+    def _last_installed(self) -> Service:
+        return next(one for one in self.services() if one.name != f"{self.name}-copy")
 
     def _remove(self, step: str) -> str:
         try:

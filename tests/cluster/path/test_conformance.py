@@ -77,7 +77,7 @@ def power(kubectl):
 def run_suite(aw, kubectl, package, *options):
     """Return the operation and its checks by name, once nothing of it is left."""
     ended = aw.json(
-        "clusters", "verify", "real", "--conformance", "--package", package, *options, code=None, seconds=2400
+        "clusters", "verify", "real", "--conformance", "--package", package, *options, code=None, seconds=2520
     )
     assert ended.get("result"), ended
     print(ended["result"]["report"])
@@ -117,6 +117,7 @@ def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, store, power, ind
     assert ended["state"] == "succeeded", ended["error"]
     assert [checks[name]["outcome"] for name in ALWAYS_CHECKED] == ["passed"] * len(ALWAYS_CHECKED)
     assert (checks["upgrade"]["detail"] != errors.NO_PREVIOUS) == has_previous
+    assert checks["grow"]["detail"] == (errors.GROWTH_REFUSED if engine == "nats" else "")
     shown = aw.json("catalog", "show", engine)["conformance"]
     assert {"Survives a node", "Restores"} <= set(shown["promises"])
     assert json.loads((folder / "conformance.json").read_text())["checks"] == list(checks.values())

@@ -87,6 +87,8 @@ class LedgerCell(JobCell):
                 if (claim := ("v1", "PersistentVolumeClaim", space, f"data-{name}-{number}")) in self.objects:
                     self._was_killed(name, number)
                 else:
+                    if number and name.endswith("-grow") and "grows-empty" in self.flaws:
+                        self.stored[f"{name}-binding"].clear()
                     spec = {"resources": {"requests": {"storage": "1Gi"}}}
                     meta = {"name": claim[3], "namespace": space, "labels": owner["metadata"]["labels"]}
                     Cell.put(self, {"apiVersion": "v1", "kind": claim[1], "metadata": meta, "spec": spec})
@@ -259,7 +261,7 @@ def test_what_cannot_be_checked_says_why_and_promises_nothing(world):
     del world.cell.objects["v1", "Node", "", "n1"]
     world.cell.flaws = {"slow"}
     parent, checks = run_suite(world, lose_node=True)
-    assert (parent.state, having(checks, "passed")) == ("succeeded", ["install", "pod", "all", "out"])
+    assert (parent.state, having(checks, "passed")) == ("succeeded", ["install", "pod", "all", "out", "grow"])
     reasons = [checks[name]["detail"] for name in ("backup", "restore", "node", "in", "alert", "upgrade")]
     assert reasons == [
         errors.NO_STORAGE, errors.NO_BACKUP, errors.ONE_NODE, "Data would be lost.", errors.NO_MONITORING,
@@ -290,6 +292,19 @@ def test_a_flaw_fails_its_check(world, storage, flaw, failing, code):
     assert checks["upgrade"]["detail"] == errors.AFTER_FAILURE
     assert checks[failing]["title"] in shown(world)["caveats"][0]
     assert world.cell.applied[0]["auth"]["password"] not in str(parent.result)
+
+
+def test_a_package_fails_that_loses_its_data_when_it_grows(world):
+    publish(world)
+    world.cell.flaws = {"grows-empty"}
+    _, checks = run_suite(world)
+    assert having(checks, "failed") == ["grow"] and checks["grow"]["lost"] > 0
+
+
+def test_a_growth_that_the_package_refuses_is_not_checked(world):
+    publish(world, scaling=[], guards=[{"path": "replicas", "rule": "no-change", "reason": "Fixed.", "way": "Copy."}])
+    _, checks = run_suite(world)
+    assert (checks["grow"]["outcome"], checks["grow"]["detail"]) == ("not_checked", errors.GROWTH_REFUSED)
 
 
 @pytest.mark.parametrize(("flaws", "outcome"), [(set(), "passed"), ({"empty-export"}, "failed")])
@@ -333,7 +348,7 @@ def test_a_suite_whose_workers_are_killed_goes_on_and_kills_no_pod_twice(world):
 
     publish(world, role=EVERYTHING["role"], scaling=[])
     parent, checks = run_suite(world, kill, lose_node=True)
-    assert (parent.state, having(checks, "passed")) == ("succeeded", ["install", "pod", "all", "node"])
+    assert (parent.state, having(checks, "passed")) == ("succeeded", ["install", "pod", "all", "node", "grow"])
     assert sorted(world.cell.killed) == ["0", "1", "1", "2"] and len(deaths) > 5
 
 
