@@ -88,7 +88,7 @@ properties:
       replicas:
         type: integer
         title: Volume servers
-        description: "They store the objects. 0: a single all-in-one server; this cannot be changed later."
+        description: "They store the objects. 0: a single all-in-one server, which can become several, but not the other way round."
         minimum: 0
         maximum: 50
         form: {group: Basics}

@@ -11,8 +11,8 @@ links:
   - {title: Image, url: "https://hub.docker.com/r/chrislusf/seaweedfs"}
 maintainer: Anywhere
 unmanaged:
-  tls: Bundled packages that are bound to it, and backups into it, still use HTTP.
-  growth: Small keeps one copy of each object, and cannot change to a bigger plan yet. Install Standard and copy the objects.
+  tls: Spark's drivers and executors use it. Other bundled packages that are bound to the store, and backups into it, use HTTP.
+  growth: While Small changes, requests fail until the new servers have started and have the metadata.
   backups: Earlier versions of objects, and the policies and lifecycle rules of buckets, are left out.
 plans:
   - {name: small, title: Small, summary: "One server: a tenth of a core, 384 MiB of memory, 10 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
@@ -62,14 +62,16 @@ guards:
     way: Upgrade to each major version in turn.
   - path: filer.replicas
     rule: no-decrease
-    reason: A single filer cannot read the metadata of three.
+    reason: A single filer or server cannot read the metadata of three filers.
     way: Install under another name and copy the objects.
   - path: copies
     rule: no-change
+    when: &several {path: volume.replicas, above: 0}
     reason: Existing objects are stored with that number of copies.
     way: Install under another name and copy the objects.
   - path: apart
     rule: no-change
+    when: *several
     reason: Existing objects are stored with that placement.
     way: Install under another name and copy the objects.
   - path: persistence.size
@@ -78,10 +80,12 @@ guards:
     way: Install with smaller volumes under another name and copy the objects.
   - path: volume.persistence.size
     rule: no-decrease
+    when: *several
     reason: A volume can grow but not shrink.
     way: Add volume servers of the new size under another name and copy the objects.
   - path: master.persistence.size
     rule: no-decrease
+    when: *several
     reason: A volume can grow but not shrink.
     way: Leave the size as it is.
   - path: persistence.storageClass
@@ -90,10 +94,12 @@ guards:
     way: Install with the other storage class under another name and copy the objects.
   - path: volume.persistence.storageClass
     rule: no-change
+    when: *several
     reason: The storage class of an existing volume cannot be changed.
     way: Install with the other storage class under another name and copy the objects.
   - path: master.persistence.storageClass
     rule: no-change
+    when: *several
     reason: The storage class of an existing volume cannot be changed.
     way: Leave the storage class as it is.
   - path: fullnameOverride

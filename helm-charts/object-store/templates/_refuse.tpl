@@ -58,13 +58,20 @@
 {{- end -}}
 {{- include "common.refuseSmall" (dict "size" .Values.persistence.size "path" "persistence.size" "least" "1Gi") -}}
 {{- if not $single }}{{ include "common.refuseSmall" (dict "size" .Values.volume.persistence.size "path" "volume.persistence.size" "least" "1Gi") }}{{ end -}}
-{{- $layout := ternary "single" "replicated" (eq $single "true") -}}
-{{- $old := include "common.remembered" (dict "context" . "key" "layout") -}}
-{{- if and $old (ne $old $layout) -}}
-{{- fail (printf "\n\nThis object store was created as %s and cannot be changed to %s: the objects would not be found. Install under another name and copy the objects, for example with `rclone sync`.\n" (ternary "one server" "several servers" (eq $old "single")) (ternary "one server" "several servers" (eq $layout "single"))) -}}
+{{- if include "objectStore.growing" . -}}
+{{- if ne (int .Values.filer.replicas) 3 }}{{ fail "\n\nOne server can become several only with filer.replicas: 3, as plans/standard.yaml has it.\n" }}{{ end -}}
+{{- $had := (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" (include "common.fullname" .))).spec.resources.requests.storage -}}
+{{- if lt (mul $volumes (include "objectStore.disk" . | int64)) (mul $copies (include "common.mebibytes" $had | int64)) -}}
+{{- fail (printf "\n\n%d volume servers with %s each may have no room for %d copies of the single server's %s. Raise volume.persistence.size or volume.replicas.\n" $volumes .Values.volume.persistence.size $copies $had) -}}
+{{- end -}}
+{{- end -}}
+{{- if has (include "common.remembered" (dict "context" . "key" "layout")) (list "growing" "replicated") -}}
+{{- if $single -}}
+{{- fail "\n\nThis object store has several servers and cannot be changed to one server: the objects would not be found. Install under another name and copy the objects, for example with `rclone sync`.\n" -}}
 {{- end -}}
 {{- include "common.refuseChange" (dict "context" . "key" "copies" "value" .Values.copies "path" "copies" "why" "the stored objects have that many copies. Install under another name and copy the objects.") -}}
 {{- include "common.refuseChange" (dict "context" . "key" "apart" "value" .Values.apart "path" "apart" "why" "the stored objects are placed according to it. Install under another name and copy the objects.") -}}
+{{- end -}}
 {{- if $single -}}
 {{- include "common.refuseDowngrade" (dict "context" . "title" "SeaweedFS") -}}
 {{- include "common.refuseSkip" (dict "context" . "title" "SeaweedFS") -}}

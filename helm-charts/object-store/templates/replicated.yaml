@@ -35,6 +35,12 @@
 - {name: ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
 {{- end }}
 {{- end }}
+{{- define "objectStore.filerEnv" -}}
+{{- include "objectStore.shell" . }}
+{{- if include "objectStore.growing" . }}
+- {name: GROWING, value: "true"}
+{{- end }}
+{{- end }}
 {{- define "objectStore.filerCommand" -}}
 {{- $part := dict "context" . "component" "filer" -}}
 - filer
@@ -68,7 +74,7 @@
 {{ include "objectStore.statefulSet" (dict
   "context" . "component" "filer" "values" (dict "resources" .Values.filer.resources "persistence" .Values.persistence) "replicas" .Values.filer.replicas
   "etcd" $etcd "starter" (ternary "filer.sh" "" $etcd) "settle" (ternary 10 0 $etcd)
-  "command" (include "objectStore.filerCommand" .) "volume" "names" "env" (include "objectStore.shell" .) "scripts" true
+  "command" (include "objectStore.filerCommand" .) "volume" "names" "env" (include "objectStore.filerEnv" .) "scripts" true
   "ports" (dict "filer" 8888 "filer-grpc" 18888) "probe" "filer" "health" "/healthz" "inner" (concat (list "filer" "filer-grpc") (ternary (list 2379 2380) list $etcd))
 ) }}
 ---

@@ -1,10 +1,12 @@
 {{- include "objectStore.refuse" . -}}
 {{- $root := . -}}
+{{- $layout := "replicated" -}}
+{{- if include "objectStore.single" . }}{{ $layout = "single" }}{{ else if include "objectStore.growing" . }}{{ $layout = "growing" }}{{ end -}}
 {{- $users := include "objectStore.users" . | fromJsonArray -}}
 apiVersion: v1
 kind: Secret
 metadata:
-  {{- include "common.keptMetadata" (dict "context" . "remember" (dict "layout" (ternary "single" "replicated" (eq (include "objectStore.single" .) "true")) "copies" .Values.copies "apart" .Values.apart)) | nindent 2 }}
+  {{- include "common.keptMetadata" (dict "context" . "remember" (dict "layout" $layout "copies" .Values.copies "apart" .Values.apart)) | nindent 2 }}
 type: Opaque
 data:
   admin-access-key-id: {{ "anywhere-admin" | b64enc | quote }}

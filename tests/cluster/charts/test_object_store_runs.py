@@ -155,9 +155,10 @@ def test_a_new_bucket_and_a_new_user_are_made_and_the_others_keep_their_keys(obj
         assert code(lambda: client.list_objects_v2(Bucket="data")) == "AccessDenied"
 
 
-def test_scaling_a_single_server_to_several_is_refused(objects: Release) -> None:
-    message = objects.refused(DECLARED, plan="standard")
-    assert "This object store was created as one server and cannot be changed to several servers" in message
+def test_growth_needs_three_filers_and_room_for_the_copies(objects: Release) -> None:
+    assert "only with filer.replicas: 3" in objects.refused({**DECLARED, "filer": {"replicas": 1}}, plan="standard")
+    tight = {**DECLARED, "volume": {"persistence": {"size": "6Gi"}}}
+    assert "no room for 2 copies of the single server's 10Gi" in objects.refused(tight, plan="standard")
 
 
 def test_a_reinstall_keeps_the_objects_and_keys(objects: Release) -> None:
