@@ -1,4 +1,4 @@
-"""The tutorial "A streaming pipeline" on a real cluster, with TLS. The tests share its install, in their order."""
+"""The tutorial "A streaming pipeline" on a real cluster, with TLS. The tests of an area share its install."""
 
 import io
 import itertools
@@ -12,6 +12,7 @@ import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -25,19 +26,20 @@ from tests.cluster.charts import kafka_client, s3_client
 from tests.cluster.charts.cassandra_client import CHEAP
 from tests.cluster.charts.release import Release
 from tests.cluster.charts.spark_client import TINY, command_lines, connected
-from tests.cluster.path.commands import binding, done, rows
+from tests.cluster.path.commands import binding, done, first_backup, rows
 from tests.support.waiting import wait_for
 
 pytestmark = [
     pytest.mark.cluster,
     pytest.mark.alone,
-    pytest.mark.timeout(2400),
-    pytest.mark.release("data-stack"),
+    pytest.mark.timeout(2640),
     pytest.mark.images("cassandra", "spark", "spark-connectors"),
 ]
 TUTORIAL = (REPOSITORY / "docs/tutorial/streaming-pipeline.md").read_text()
 *STEPS, REMOVAL = re.findall(r"(?s)```sh\n(.*?)```", TUTORIAL)
 WITH_LOGINS = ("shop-kafka", "shop-cassandra", "shop-catalog")
+WITH_DATA = (*WITH_LOGINS, "shop-object-store")
+COPY = "shop-copy"  # the namespace of the restored stack
 HISTORY = {"enabled": True, "resources": {"cpu": "200m", "memory": "600Mi"}}
 JOB = """
 from pyspark.sql import SparkSession
@@ -129,14 +131,19 @@ class Pipeline:
 
 
 @pytest.fixture(scope="module")
-def pipeline(aw, kubeconfig, kubectl, spark_mirror, tmp_path_factory):
+def pipeline(aw, kubeconfig, kubectl, spark_mirror, index, tmp_path_factory):
     folder = tmp_path_factory.mktemp("tutorial")
     pipeline = Pipeline(aw, client.CoreV1Api(config.new_client_from_config(kubeconfig)), folder)
     nodes = kubectl("get", "nodes", "-o", "jsonpath={.items[*].status.addresses[0].address}").split()
     mirror = {"connectors": {"repository": spark_mirror}}
     tls = {"enabled": True, "required": True, "requiredInside": True, "hosts": nodes}
     stack = {
-        "kafka": {"tls": tls, "auth": {"mechanism": "SCRAM-SHA-512"}, **pipeline.kafka.external},
+        "kafka": {
+            "tls": tls,
+            "auth": {"mechanism": "SCRAM-SHA-512"},
+            "backup": {"index": index},
+            **pipeline.kafka.external,
+        },
         "cassandra": {**CHEAP, "tls": {"enabled": True}},
         "catalog": {"tls": {"enabled": True, "required": True}},
         "spark": {**TINY, **mirror, "history": HISTORY, "tables": {"maintenance": ""}},
@@ -150,7 +157,7 @@ def pipeline(aw, kubeconfig, kubectl, spark_mirror, tmp_path_factory):
         pipeline.printed = [pipeline.type(step) for step in STEPS]
         yield pipeline
     finally:
-        kubectl("delete", "namespace", "shop", "--wait=false", "--ignore-not-found", check=False)
+        kubectl("delete", "namespace", "shop", COPY, "--wait=false", "--ignore-not-found", check=False)
 
 
 def stored_files(login: dict[str, str], port: int, prefix: str, suffix: str = "") -> list[bytes]:
@@ -165,6 +172,7 @@ def ids_in(files: list[bytes]) -> list[int]:
     return sorted(number for data in files for number in parquet.read_table(io.BytesIO(data))["id"].to_pylist())
 
 
+@pytest.mark.release("data-stack-restore")
 def test_the_tutorial_gives_the_answers_that_it_promises(pipeline, aw):
     *_, of_cassandra, of_spark = pipeline.printed
     assert "page-2" in of_cassandra.split()
@@ -174,15 +182,18 @@ def test_the_tutorial_gives_the_answers_that_it_promises(pipeline, aw):
     wait_for(lambda: aw.health("clicks")["verdict"] == "healthy", "the stream is healthy", 60)
 
 
+@pytest.mark.release("data-stack-restore")
 def test_spark_connect_reads_kafka_and_cassandra(pipeline):
     with connected(pipeline.spark) as session:
         settings = session.conf.getAll.items()
         kafka = {key.removeprefix("spark.bindings."): value for key, value in settings if ".bindings.kafka." in key}
         assert kafka["kafka.security.protocol"] == "SASL_SSL"
+        assert session.conf.get("spark.hadoop.fs.s3a.endpoint").startswith("https://")
         assert session.read.format("kafka").options(**kafka, subscribe="clicks").load().count() == 1000
         assert session.sql("SELECT count(*) FROM cassandra.app.clicks WHERE page LIKE '%1'").first()[0] == 334
 
 
+@pytest.mark.release("data-stack-restore")
 def test_each_binding_has_its_own_login_and_cassandra_sees_tls(pipeline, kubectl):
     mounted = kubectl("-n", "shop", "get", "pod", "clicks-0", "-o", "jsonpath={.spec.volumes[*].secret.secretName}")
     assert {f"{member}-binding-app-clicks" for member in WITH_LOGINS} <= set(mounted.split())
@@ -193,6 +204,7 @@ def test_each_binding_has_its_own_login_and_cassandra_sees_tls(pipeline, kubectl
     assert {line.split()[1] for line in of_apps} == {"true"}, clients
 
 
+@pytest.mark.release("data-stack-restore")
 def test_a_job_shares_the_tables_and_no_bound_secret_is_shown(pipeline, aw, kubectl, forward):
     spark = pipeline.spark
     pipeline.type(
@@ -222,25 +234,54 @@ def test_a_job_shares_the_tables_and_no_bound_secret_is_shown(pipeline, aw, kube
     done(aw, "services", "uninstall", "pages")
 
 
-def test_no_click_is_lost_or_doubled_through_a_killed_driver_rotations_and_restarts(pipeline, aw, kubectl):
+@pytest.mark.release("data-stack")
+def test_no_click_is_lost_or_doubled_through_a_killed_driver_rotations_growth_and_restarts(pipeline, aw, kubectl):
     def password(member):
-        return binding(kubectl, "shop", f"{member}-binding-app-clicks")["password"]
+        login = binding(kubectl, "shop", f"{member}-binding-app-clicks")
+        return login.get("password") or login["secret-access-key"]
 
     with pipeline.losing_nothing():
         done(aw, "services", "suspend", "shop-spark")  # which saves it a restart at each rotation
         wait_for(lambda: len(pipeline.in_cassandra()) > 1000, "clicks are flowing", 120)
         kubectl("-n", "shop", "exec", "clicks-0", "--", "pkill", "-9", "java")
-        for member in WITH_LOGINS:
+        for member in WITH_DATA:
             before = password(member)
             steps = aw.json("users", "rotate", member, "--all", "--wait", seconds=900)["steps"]
             assert [step["state"] for step in steps if step["title"] == "Restart clicks"] == ["done"]
             assert password(member) != before
-        for member in ("shop-object-store", *WITH_LOGINS, "clicks"):
+        growth = ("--plan", "standard", "--set", "resources.cpu=250m,resources.memory=768Mi,persistence.size=5Gi")
+        aw.run("services", "change", "shop-kafka", *growth, "--wait", "--timeout", "900", seconds=960)
+        assert kafka_client.replicas_in_sync(pipeline.kafka, "clicks") == 3
+        for member in (*WITH_DATA, "clicks"):
             done(aw, "services", "restart", member)
         done(aw, "services", "resume", "shop-spark")
     wait_for(lambda: aw.health("clicks")["verdict"] == "healthy", "the stream is healthy", 120)
 
 
+@pytest.mark.release("data-stack-restore")
+def test_the_stack_is_restored_beside_itself_with_the_same_clicks(pipeline, aw, kubectl, request):
+    clicks = [(number, f"page-{number % 3}") for number in range(1, 1001)]
+    request.getfixturevalue("store")  # only now, so that the first backups have the clicks
+    for member in WITH_DATA:
+        first_backup(aw, member)
+    aw.run("projects", "create", "shop", "--cluster", "real")
+    aw.run("environments", "copy", "shop/production", "copy", "--data", "--wait", "--timeout", "1100", seconds=1160)
+
+    consume = "kafka console-consumer --topic clicks --from-beginning --timeout-ms 20000\n"
+    printed = aw.run("console", "shop-kafka", "--namespace", COPY, stdin=consume)
+    assert sorted((one["id"], one["page"]) for one in map(json.loads, re.findall(r'\{"id".*\}', printed))) == clicks
+    printed = aw.run("console", "shop-cassandra", "--namespace", COPY, stdin="SELECT id, page FROM app.clicks;\n")
+    assert sorted((int(number), page) for number, page in re.findall(r"(\d+) \| *(page-\d)", printed)) == clicks
+    with connected(replace(pipeline.spark, namespace=COPY)) as session:
+        assert sorted(map(tuple, session.sql("SELECT id, page FROM clicks").collect())) == clicks
+        session.sql("DROP TABLE clicks PURGE")
+    with connected(pipeline.spark) as session:
+        assert sorted(map(tuple, session.sql("SELECT id, page FROM clicks").collect())) == clicks
+    assert "clicks-0" not in kubectl("-n", COPY, "get", "pods", "-o", "name"), "the stream's copy is paused"
+    aw.run("environments", "remove", "shop/copy", "--confirm", "copy", "--wait", seconds=600)
+
+
+@pytest.mark.release("data-stack-restore")
 def test_the_last_step_of_the_tutorial_leaves_nothing(pipeline, kubectl):
     pipeline.type(REMOVAL)
     assert kubectl("-n", "shop", "get", "deployments,statefulsets,cronjobs,pvc", "-o", "name") == ""

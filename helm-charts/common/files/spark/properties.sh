@@ -4,18 +4,37 @@
 
 # What settings.extra has for a name.
 given() { awk -v name="$1" '$1 == name {sub(/^[^ ]+ /, ""); print}' "$settings/$part.conf"; }
+keytool() { command "${JAVA_HOME:+$JAVA_HOME/bin/}keytool" -importcert -noprompt -storepass changeit "$@" >&2; }
 default() { [ -n "$(given "$1")" ] || property "$1" "$2"; }
 append() { local before; before=$(given "$1"); property "$1" "${before:+$before,}$2"; }
 
+trust_stores=
 if [ -e /bindings/cassandra/ca.crt ] && [ -z "$(given spark.cassandra.connection.ssl.enabled)" ]; then
   # Executors get it into their working directory. It holds no secret, and a JKS file opens without its password.
   rm -f cassandra.jks
-  "${JAVA_HOME:+$JAVA_HOME/bin/}keytool" -importcert -noprompt -file /bindings/cassandra/ca.crt -keystore cassandra.jks -storetype JKS -storepass changeit >&2
-  append spark.files "$PWD/cassandra.jks"
+  keytool -file /bindings/cassandra/ca.crt -keystore cassandra.jks -storetype JKS
+  trust_stores+=,$PWD/cassandra.jks
   property spark.cassandra.connection.ssl.enabled true
   property spark.cassandra.connection.ssl.trustStore.path cassandra.jks
   default spark.cassandra.connection.ssl.enabledAlgorithms TLS_AES_128_GCM_SHA256,TLS_AES_256_GCM_SHA384
 fi
+
+if [ -e /bindings/object-store/tls-endpoint ]; then
+  # S3A has only the JVM's trust store, and executors get that as one of several files, in any order.
+  if grep -qE 'javax.net.ssl.trustStore|^spark.(files|submit.pyFiles) .*s3a:' "$settings/$part.conf"; then
+    say "the object store is reached without TLS: settings.extra has another trust store, or takes files from s3a://."
+  else
+    cat "${JAVA_HOME:-$(dirname "$(realpath "$(command -v java)")")/..}/lib/security/cacerts" >authorities.jks
+    keytool -file /bindings/object-store/ca.crt -keystore authorities.jks -alias object-store
+    trust_stores+=,$PWD/authorities.jks
+    for options in spark.{driver,executor}.defaultJavaOptions; do
+      property "$options" "$(given "$options") -Djavax.net.ssl.trustStore=authorities.jks"
+    done
+    property spark.hadoop.fs.s3a.endpoint "$(of object-store tls-endpoint)"
+    property spark.hadoop.fs.s3a.connection.ssl.enabled true
+  fi
+fi
+[ -z "$trust_stores" ] || append spark.files "${trust_stores#,}"
 
 if bound database; then
   url="jdbc:postgresql://$(of database host):$(of database port)/$(of database database)?socketTimeout=60"
