@@ -366,6 +366,7 @@ appBindings:
     objectStore: {use: binding, title: Object store, description: "Sets AWS_ENDPOINT_URL, the AWS keys and S3_BUCKET.", form: {accepts: s3}}
     kafka: {use: binding, title: Kafka, description: "Sets KAFKA_BOOTSTRAP_SERVERS, KAFKA_USERNAME and KAFKA_PASSWORD.", form: {accepts: kafka, level: advanced}}
     rabbitmq: {use: binding, title: RabbitMQ, description: Sets AMQP_URL and RABBITMQ_URL., form: {accepts: rabbitmq, level: advanced}}
+    nats: {use: binding, title: NATS, description: Sets NATS_URL., form: {accepts: nats, level: advanced}}
     cassandra: {use: binding, title: Cassandra, description: "Sets CASSANDRA_HOST, CASSANDRA_USERNAME and CASSANDRA_PASSWORD.", form: {accepts: cassandra, level: advanced}}
     spark: {use: binding, title: Spark, description: Sets SPARK_REMOTE., form: {accepts: spark, level: advanced}}
     tableStore: {use: binding, title: Table store, description: Sets AWS_ENDPOINT_URL_DYNAMODB and the AWS keys., form: {accepts: dynamodb, level: advanced}}

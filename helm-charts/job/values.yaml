@@ -34,7 +34,7 @@ timeoutSeconds: 86400          # for all attempts together; 0: no limit
 
 env: {}
 secrets: {}
-bindings: {database: "", mysql: "", cache: "", objectStore: "", kafka: "", rabbitmq: "", cassandra: "", spark: "", tableStore: "", mlflow: "", model: "", llm: "", app: ""}
+bindings: {database: "", mysql: "", cache: "", objectStore: "", kafka: "", rabbitmq: "", nats: "", cassandra: "", spark: "", tableStore: "", mlflow: "", model: "", llm: "", app: ""}
 
 workers: 1
 resources:                     # of each worker

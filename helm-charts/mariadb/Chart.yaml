@@ -2,7 +2,7 @@ apiVersion: v2
 name: mariadb
 description: MariaDB, the relational database that speaks MySQL's protocol, as one server or a Galera cluster with one writer.
 type: application
-version: 1.0.1
+version: 1.1.0
 appVersion: "11.8.10"
 kubeVersion: ">=1.29.0-0"
 dependencies:

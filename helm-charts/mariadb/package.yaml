@@ -11,7 +11,6 @@ links:
   - {title: Image, url: "https://hub.docker.com/_/mariadb"}
 maintainer: Anywhere
 unmanaged:
-  comparedRestore: Not built yet. A drill counts the restored rows, but has no figure from the backup to compare.
   upkeep: Not needed. InnoDB purges old rows and updates its statistics by itself.
   rotation: The superuser's password is changed by hand.
   backups: Users that were created by SQL are left out.

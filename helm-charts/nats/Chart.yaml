@@ -2,7 +2,7 @@ apiVersion: v2
 name: nats
 description: NATS with JetStream, for messages, streams and key-value buckets, as one server or three.
 type: application
-version: 1.0.1
+version: 1.1.0
 appVersion: "2.15.3"
 kubeVersion: ">=1.29.0-0"
 dependencies:

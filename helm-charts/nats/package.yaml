@@ -12,7 +12,7 @@ links:
 maintainer: Anywhere
 unmanaged:
   bindingLogins: Not built yet. Bound services share the main user.
-  comparedRestore: Not built yet. A drill counts the restored messages, but has no figure from the backup to compare.
+  comparedRestore: Messages that expire are left out of the figure.
   rebuild: Not built yet. The portal does not replace the volume of a server.
   growth: One server and a cluster store streams differently, so Small cannot change to a bigger plan. Install Standard, and copy the streams with nats stream backup and restore.
   upkeep: Not needed. The server enforces the limits of its streams by itself.
@@ -24,6 +24,7 @@ server:
   holds: streams
   unit: messages
   note: Each stream is copied with its consumers, one after the other. Of streams in memory, only the settings are backed up.
+defaults: {tls: {enabled: true}, settings: {writersPurge: true}}
 conformance:
   values: {resources: {cpu: 30m, memory: 128Mi}, persistence: {size: 1Gi}}
 guards:

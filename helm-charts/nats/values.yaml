@@ -3,6 +3,7 @@
 serverVersion: "2.15.3"
 replicas: 1                    # servers: 1 or 3
 settings:
+  writersPurge: false          # users with write access may purge streams; the portal turns it on for new services
   sync: always                 # always: a message is on disk before it is acknowledged. Or an interval such as 2m, which is faster
   maxPayloadKiB: 1024
   maxConnections: 65536

@@ -2,7 +2,7 @@ apiVersion: v2
 name: rabbitmq
 description: RabbitMQ, the message broker, as one server or a cluster with quorum queues.
 type: application
-version: 1.0.1
+version: 1.1.0
 appVersion: "4.3.8"
 kubeVersion: ">=1.29.0-0"
 dependencies:

@@ -12,9 +12,7 @@ links:
 maintainer: Anywhere
 unmanaged:
   bindingLogins: Not built yet. Bound services share the main user.
-  comparedRestore: Not built yet. A drill counts the restored definitions, but has no figure from the backup to compare.
   rebuild: Not built yet. The portal does not replace the volume of a server.
-  upkeep: Not built yet. After restarts, run the procedure that rebalances the queues.
   backups: They hold the definitions, and no messages.
   failover: That holds for quorum queues and streams.
 profile: server
@@ -58,6 +56,7 @@ procedures:
     title: Rebalance
     summary: Spreads the leaders of the queues evenly over the servers, which helps after a restart.
     showIf: {path: replicas, above: 1}
+    upkeep: {schedule: "0 4 * * 0", when: {path: replicas, above: 1}, afterAbsence: [{longerThan: 5m}]}
     steps:
       - {title: Move the leaders, pods: one, command: [rabbitmq-queues, rebalance, all]}
 role:

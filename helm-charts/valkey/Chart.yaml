@@ -2,7 +2,7 @@ apiVersion: v2
 name: valkey
 description: Valkey, the Redis-compatible in-memory store, as one persistent server, or as a primary with replicas and sentinels.
 type: application
-version: 1.9.1
+version: 1.10.0
 appVersion: "9.1.4"
 kubeVersion: ">=1.29.0-0"
 dependencies:

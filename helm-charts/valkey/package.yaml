@@ -12,7 +12,7 @@ links:
 maintainer: Anywhere
 unmanaged:
   bindingLogins: Not built yet. Bound services share the main user.
-  comparedRestore: Not built yet. A drill counts the restored keys, but has no figure from the backup to compare.
+  comparedRestore: Only with the plan Cluster. The others back up the server's log of commands, for which there is no exact count. Its checksums are verified, and a drill counts the keys.
   growth: Cluster distributes the keys differently, so it has to be chosen at the install.
   upkeep: Not needed. The server expires keys and rewrites its files by itself.
   rotation: The servers' internal passwords stay.
@@ -182,13 +182,14 @@ conformance:
   plan: standard
   values: {resources: {cpu: 30m, memory: 128Mi}, proxy: {resources: {cpu: 20m, memory: 64Mi}}, persistence: {size: 1Gi}}
   ledger:
-    # A write counts once a replica has it too.
+    # A write counts once a replica has it too, in a plan that has replicas.
     write: |
       REDISCLI_AUTH=$(cat /binding/password)
       export REDISCLI_AUTH
-      answer=$(printf 'SADD ledger %s\nWAIT 1 2000\n' "$FIRST" |
+      [ -e /binding/sentinel.nodes ] && least=1 || least=0
+      answer=$(printf 'SADD ledger %s\nWAIT %s 2000\n' "$FIRST" $least |
         valkey-cli -t 2 -h "$(cat /binding/host)" --user "$(cat /binding/username)" --no-auth-warning | tr '\n' ' ')
-      case $answer in "1 "[1-9]" ") echo "$FIRST" ;; *) echo "$answer" >&2; exit 1 ;; esac
+      case $answer in "1 "[$least-9]" ") echo "$FIRST" ;; *) echo "$answer" >&2; exit 1 ;; esac
     read: |
       REDISCLI_AUTH=$(cat /binding/password)
       export REDISCLI_AUTH

@@ -31,7 +31,7 @@ cron: []                       # {name, schedule, command, timeZone, timeoutSeco
 env: {}
 secrets: {}
 configFiles: {}                # texts by their absolute paths
-bindings: {database: "", mysql: "", cache: "", objectStore: "", kafka: "", rabbitmq: "", cassandra: "", spark: "", tableStore: "", mlflow: "", model: "", llm: "", app: ""}
+bindings: {database: "", mysql: "", cache: "", objectStore: "", kafka: "", rabbitmq: "", nats: "", cassandra: "", spark: "", tableStore: "", mlflow: "", model: "", llm: "", app: ""}
 
 persistence: {enabled: false, path: /data, size: 5Gi, storageClass: ""}   # a volume of the web process
 

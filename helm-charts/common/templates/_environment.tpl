@@ -20,6 +20,9 @@ kafka:
 rabbitmq:
   type: rabbitmq
   variables: {AMQP_URL: uri, RABBITMQ_URL: uri}
+nats:
+  type: nats
+  variables: {NATS_URL: uri}
 cassandra:
   type: cassandra
   variables: {CASSANDRA_URL: uri, CASSANDRA_HOST: host, CASSANDRA_USERNAME: username, CASSANDRA_PASSWORD: password, CASSANDRA_KEYSPACE: keyspace-name}

@@ -100,6 +100,30 @@ count() {
     END {if (!is_whole) {print "The dump is incomplete." >"/dev/stderr"; exit 1}; printf "%.0f\n", rows}'
 }
 
+# Passes a dump on, and writes the number of its rows into FILE.
+counted() {
+  mkfifo "$1.copy"
+  count <"$1.copy" >"$1" &
+  tee "$1.copy"
+  wait $!
+}
+
+export_counted() {
+  local rows
+  rows=$(mktemp)
+  export_all | counted "$rows"
+  echo "Holds at least: $(<"$rows") rows" >&2
+}
+
+import_all() {
+  local rows arrived
+  rows=$(mktemp)
+  wait_for_writer
+  counted "$rows" | sql --binary-mode
+  arrived=$(export_all | count)
+  [ "$arrived" -ge "$(<"$rows")" ] || stop "Only $arrived of the backup's $(<"$rows") rows have arrived."
+}
+
 report() {
   case $1 in
     databases)
@@ -126,8 +150,8 @@ case ${1:-} in
   probe | count | force) "$@" ;;
   report) report "$2" ;;
   declare) declare_all ;;
-  export) export_all ;;
-  import) wait_for_writer; sql --binary-mode ;;
+  export) export_counted ;;
+  import) import_all ;;
   role) tail -n 1 /tmp/state | cut -d' ' -f2 ;;
   synced) grep -q '^HTTP/1.0 200' /tmp/state || stop "$POD_NAME does not have the current data. Wait until it is ready." ;;
   download) as_user mariadb-dump "${dump[@]}" ;;

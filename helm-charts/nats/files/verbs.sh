@@ -47,7 +47,7 @@ await_users() {
 # A tar archive with a folder for each stream. Streams in memory cannot be copied, so only their settings are.
 export_streams() {
   cd "$(mktemp -d)"
-  number=0 messages=0
+  number=0 messages=0 holds=0
   api INFO >/dev/null
   names=$(nats stream ls --names)
   for name in $names; do
@@ -58,10 +58,37 @@ export_streams() {
     [ "$(jq -r .storage "$number/config.json")" = file ] || continue
     nats stream backup --no-progress --timeout 60s -- "$name" "$number" >/dev/null
     messages=$((messages + $(jq .state.messages "$number/backup.json")))
+    # The snapshot may lack what was removed while it was taken. Some streams also drop messages right after a restore.
+    api "STREAM.INFO.$name" | jq --slurpfile backup "$number/backup.json" 'def removed: .state.last_seq - .state.messages;
+      if .config | .retention == "interest" or .allow_msg_ttl or (.max_age > 0 and (.name | startswith("KV_"))) then 0
+      else [$backup[0].state.messages - removed + ($backup[0] | removed), 0] | max end' >"$number/least"
+    [ "$(jq .max_age "$number/config.json")" != 0 ] || holds=$((holds + $(cat "$number/least")))
   done
   echo "$number" >streams
   echo "$messages" >messages
   tar -cf - .
+  echo "Holds at least: $holds messages" >&2
+}
+
+# keep_messages FOLDER: raises a max_age under which restored messages would expire within an hour. The keys of a bucket are meant to expire.
+keep_messages() {
+  hours=$(jq 'select(.config.max_age > 0 and .state.messages > 0 and (.config.name | startswith("KV_") | not)) |
+    ((now - (.state.first_ts[:19] + "Z" | fromdate)) / 3600 + 1) as $hours | select($hours * 3600e9 > .config.max_age) | $hours | ceil' "$1/backup.json")
+  [ -n "$hours" ] || return 0
+  jq -r --arg hours "$hours" '"Warning: The max_age of the stream \(.name) is now \($hours) hours, so that its messages stay. It was \(.max_age / 1e9) seconds."' "$1/config.json" >&2
+  jq --argjson age $((hours * 3600000000000)) '.config.max_age = $age' "$1/backup.json" >"$1/raised.json"
+  mv "$1/raised.json" "$1/backup.json"
+}
+
+# compare FOLDER: earlier exports have no figure.
+compare() {
+  [ -e "$1/least" ] || return 0
+  name=$(jq -r .name "$1/config.json") least=$(cat "$1/least")
+  for _ in $(seq 30); do
+    arrived=$(api "STREAM.INFO.$name" | jq .state.messages) && [ "$arrived" -ge "$least" ] && return
+    sleep 1
+  done
+  fail "Only ${arrived:-0} of the $least messages of the stream $name have arrived."
 }
 
 # load FOLDER: replaces a stream, which an earlier attempt may have left.
@@ -80,12 +107,14 @@ import_streams() {
   tar -xf -
   last=$(cat streams)
   for number in $(seq "$last"); do
+    [ ! -e "$number/backup.json" ] || keep_messages "$number"
     # In a busy cluster, the first chunk can arrive before its server knows which other one waits for it.
     attempt=1
     until load "$number"; do
       [ $((attempt += 1)) -le 8 ] || exit 1
       sleep 6
     done
+    compare "$number"
   done
 }
 

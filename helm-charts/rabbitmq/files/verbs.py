@@ -221,15 +221,48 @@ def definitions() -> dict[str, Any]:
     return found
 
 
+def lasting(found: dict[str, Any]) -> set[str]:
+    """Return a text for each queue, exchange, binding and policy that the server does not delete by itself."""
+    rules = [
+        *found["policies"],
+        *(one["value"] for one in found["parameters"] if one["component"] == "operator_policy"),
+    ]
+    may_expire = any("expires" in rule["definition"] for rule in rules)
+    queues = [one for one in found["queues"] if not may_expire and "x-expires" not in one["arguments"]]
+    queues = [
+        one for one in queues if not one["name"].startswith("amq.gen-")
+    ]  # named by the server, and never imported
+    kept = {f"policy {one['name']} in {one['vhost']}" for one in found["policies"]}
+    for kind, listed in (("queue", queues), ("exchange", found["exchanges"])):
+        kept |= {
+            f"{kind} {one['name']} in {one['vhost']}" for one in listed if one["durable"] and not one["auto_delete"]
+        }
+    for one in found["bindings"]:
+        if (target := f"{one['destination_type']} {one['destination']} in {one['vhost']}") in kept:
+            kept.add(f"binding {one['routing_key']} from {one['source']} to {target}")
+    return kept
+
+
+def export() -> None:
+    """Print the definitions."""
+    json.dump(found := definitions(), sys.stdout)
+    print(f"Holds at least: {len(lasting(found))} definitions", file=sys.stderr)
+
+
 def load() -> None:
     """Import definitions. The permissions of a login that this service does not have are left out."""
     given = json.load(sys.stdin)
     users = {user["name"] for user in (*given["users"], *api("GET", "users"))}
     for kind in ("permissions", "topic_permissions"):
         for name in {one["user"] for one in given[kind]} - users:
-            print(f"There is no login {name}, so its {kind} are left out.")
+            print(f"Warning: There is no login {name}, so its {kind} are left out.", file=sys.stderr)
         given[kind] = [one for one in given[kind] if one["user"] in users]
     api("POST", "definitions", given)
+    for _ in range(30):  # another server may answer, which learns of them a moment later
+        if not (missing := lasting(given) - lasting(definitions())):
+            return
+        time.sleep(1)
+    raise BrokerRefused(f"{len(missing)} are missing, such as the {min(missing)}")
 
 
 def count() -> None:
@@ -252,7 +285,7 @@ VERBS = {
     "read": ("deliver the messages", read),
     "leader": ("name a leader", lambda: print(re.split("[@.]", api("GET", f"queues/%2F/{LEDGER}")["leader"])[1])),
     "declare": ("take the users", declare),
-    "export": ("export its definitions", lambda: json.dump(definitions(), sys.stdout)),
+    "export": ("export its definitions", export),
     "import": ("import the definitions", load),
     "count": ("count the definitions", count),
     "report": ("list its queues", report),

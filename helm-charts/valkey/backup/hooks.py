@@ -68,9 +68,10 @@ def owners() -> list[str]:
 
 def exported() -> Iterator[bytes]:
     """Yield the keys of every primary. Keys that move meanwhile could be missed, so that fails the export."""
-    before = owners()
+    before, holds = owners(), 0
     yield HEADER
     for server in map(ValkeyConnection, sorted(set(before))):
+        lasting = 0
         for database in re.findall(rb"db(\d+):keys", server.ask("INFO", "keyspace")):
             server.ask("SELECT", database)
             cursor = None
@@ -79,11 +80,15 @@ def exported() -> Iterator[bytes]:
                 ends = server.ask_all([("PEXPIRETIME", key) for key in keys])
                 for key, end, value in zip(keys, ends, server.ask_all([("DUMP", key) for key in keys]), strict=True):
                     if value is not None and end != -2:
+                        lasting += end == -1
                         yield b"%s %d %s %s\n" % (database, max(end, 0), b64encode(key), b64encode(value))
+        sizes = re.findall(rb"keys=(\d+),expires=(\d+)", server.ask("INFO", "keyspace"))
+        holds += min(lasting, sum(int(keys) - int(expiring) for keys, expiring in sizes))  # SCAN may repeat a key
         if re.search(rb"\[\d+-[<>]-", server.ask("CLUSTER", "NODES")):
             sys.exit("Slots are being moved. Back up again when that has ended.")
     if owners() != before:
         sys.exit("Slots have moved during the export. Back up again.")
+    print(f"Holds at least: {holds} keys", file=sys.stderr)
 
 
 def records() -> Iterator[tuple[bytes, bytes, bytes, bytes]]:
@@ -95,9 +100,14 @@ def records() -> Iterator[tuple[bytes, bytes, bytes, bytes]]:
 
 
 def load() -> None:
-    """Write each key to the primary of its slot."""
+    """Write each key to the primary of its slot. Exit if a server has dropped keys to make room."""
     primaries, server = owners(), cache(ValkeyConnection)
     batches: dict[str, list[Sequence[bytes | str]]] = {host: [] for host in set(primaries)}
+
+    def evicted() -> int:
+        return sum(int(re.findall(rb"\bevicted_keys:(\d+)", server(host).ask("INFO", "stats"))[0]) for host in batches)
+
+    before = evicted()
     for database, end, key, value in records():
         tag = re.match(rb"[^{]*\{([^}]+)\}", key)
         host = primaries[crc_hqx(tag[1] if tag else key, 0) % SLOTS]
@@ -107,6 +117,8 @@ def load() -> None:
             batches[host].clear()
     for host, batch in batches.items():
         server(host).ask_all(batch)
+    if lost := evicted() - before:
+        sys.exit(f"The servers have evicted {lost} keys for lack of memory. Raise resources.memory.")
 
 
 def main(action: str) -> None:

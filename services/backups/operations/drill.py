@@ -32,6 +32,7 @@ from services.core.operations.release.opened_release import opened_release
 
 RESTORE, COUNT, DELETE = "restore", "drill", "delete"
 NO_ROOM = ("capacity.", "quota.", "placement.")  # the starts of the codes of such failures
+NOT_COMPARED = "The backup has no exact figure to compare the count with."
 NO_NUMBER = "The count did not end with a number."
 
 
@@ -168,6 +169,8 @@ def _record(
     names = list(repositories.values_list("volume", flat=True)) or ["The backup"]  # it has expired meanwhile
     if counted:
         run.log(f"{', '.join(names)}: {counted}", step=COUNT)
+        if not any(backups.values_list("holds", flat=True)):
+            run.detail(COUNT, NOT_COMPARED)
     return names
 
 

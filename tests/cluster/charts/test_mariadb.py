@@ -44,6 +44,14 @@ def test_a_reader_cannot_write(shop: Release) -> None:
     assert "DELETE command denied" in shell(shop, script, "DELETE FROM orders", password)
 
 
+def test_an_export_counts_its_rows_and_an_import_fails_when_fewer_arrive(shop: Release) -> None:
+    assert shell(shop, f"{VERBS} export 2>&1 >/tmp/dump") == "Holds at least: 2 rows\n"
+    losing = f"(cat /tmp/dump; echo 'DELETE FROM app.orders LIMIT 1;') | {VERBS} import 2>&1; echo $?"
+    assert shell(shop, losing) == "Only 1 of the backup's 2 rows have arrived.\n1\n"
+    shell(shop, f"{VERBS} import </tmp/dump")
+    assert sql(shop, "SELECT * FROM total") == "2\n"
+
+
 def test_a_view_works_after_the_login_that_created_it_is_closed(shop: Release) -> None:
     former = shop.binding()["password"]
     VALUES.update(logins={"app": {"slot": "b"}}, auth={"loginPasswords": '{"app.b": "The-next-password"}'})

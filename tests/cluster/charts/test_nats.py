@@ -7,6 +7,7 @@ import pytest
 from tests.cluster.charts.assigned_ids import ASSIGNED, assert_runs_with_assigned_ids
 from tests.cluster.charts.release import Release
 from tests.cluster.charts.sizes import LESS
+from tests.support.waiting import wait_for
 
 pytestmark = [
     pytest.mark.cluster,
@@ -73,21 +74,39 @@ def test_one_server_imports_the_streams_of_three_with_their_consumers(
 ) -> None:
     console(events, "nats consumer add orders till --pull --defaults; nats consumer next orders till --count 2")
     console(events, "nats stream add fleeting --subjects fleeting --storage memory --defaults")
-    export = console(events, f"{VERBS} export 2>/dev/null | gzip | base64 -w 0")
+    console(
+        events, "nats stream add brief --subjects brief --max-age 15s --defaults; nats publish --jetstream brief old"
+    )
+    export = console(events, f"{VERBS} export 2>/tmp/remarks | gzip | base64 -w 0")
+    orders = int(console(events, "nats stream info orders --json | jq .state.messages"))
+    assert f"Holds at least: {orders} messages" in console(events, "cat /tmp/remarks")
     copy = release("copy", "nats")
     copy.bring_up(LESS["nats"])
+    wait_for(lambda: not may(events, events.binding(), "stream get brief 1"), "the original's message expires", 30)
     for _ in range(2):
-        console(copy, f"echo {export} | base64 -d | gunzip | {VERBS} import")
+        said = console(copy, f"echo {export} | base64 -d | gunzip | {VERBS} import 2>&1")
+        assert "Warning: The max_age of the stream brief is now 2 hours" in said
+    assert console(copy, "sleep 3; nats stream get brief 1 --json | jq -r '.data | @base64d'") == "old\n"
     assert console(copy, "nats consumer next orders till --raw") == "order 3\n"
     assert console(copy, "nats stream ls --names").split().count("fleeting") == 1
     stored = console(copy, f"{VERBS} report streams | awk -F '\\t' '{{all += $4}} END {{print all}}'")
     assert console(copy, f"echo {export} | base64 -d | gunzip | {VERBS} count") == stored != "0\n"
+    claims_more = f"cd $(mktemp -d); echo {export} | base64 -d | tar -xz; echo 9 >1/least; tar -c ."
+    assert "Only 1 of the 9 messages" in console(copy, f"{claims_more} | {VERBS} import 2>&1 || :")
     assert "cannot be changed to 3" in copy.refused(LESS["nats"], plan="standard")
 
 
 def test_a_removed_user_is_refused_and_no_server_restarts(events: Release) -> None:
     writer, before = events.secret("binding-writer"), [pod.metadata.uid for pod in events.pods()]
-    events.bring_up({**VALUES, "users": [{"name": "another"}]}, plan="standard")
+    assert not may(events, writer, "stream purge orders --force")
+    events.bring_up({**VALUES, "users": [{"name": "another"}], "settings": {"writersPurge": True}}, plan="standard")
     assert not may(events, writer, "stream info orders")
     assert may(events, events.secret("binding-another"), "stream info orders")
     assert [pod.metadata.uid for pod in events.pods()] == before
+
+
+def test_a_writer_that_may_purge_replaces_an_object(events: Release) -> None:
+    console(events, "nats object add files; echo text >/tmp/note")
+    for _ in range(2):
+        assert may(events, events.secret("binding-another"), "object put files /tmp/note --force --no-progress")
+    assert console(events, "nats stream info OBJ_files --json | jq .state.messages") == "2\n"  # its name and one chunk

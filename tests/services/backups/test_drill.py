@@ -74,6 +74,13 @@ def test_a_scratch_service_with_less_than_the_backup_holds_fails_the_drill(world
     assert "It counted 510 000 keys, but the backup holds at least 510 001 keys." in problems()[0]
 
 
+@pytest.mark.parametrize("holds", [{}, {"keys": 510_000}])
+def test_a_drill_says_when_it_has_no_figure_to_compare(world, service, holds):
+    service.backup_repositories.get().backups.update(holds=holds)
+    drill = finish(actions.request_drill(service, world.owner))
+    assert (drill.state, "no exact figure" in str(drill.steps)) == ("succeeded", not holds)
+
+
 def test_the_service_of_a_running_drill_stays_and_that_of_a_cancelled_one_goes(world, service):
     drill = actions.request_drill(service, world.owner)
     assert (work(drill), work(drill.children.get())) == ("waiting", "succeeded")
