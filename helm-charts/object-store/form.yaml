@@ -108,15 +108,15 @@ properties:
   copies:
     type: integer
     title: Copies per object
-    description: Each on a different volume server. With 2 copies and three servers, one server may be lost.
+    description: Each on a different volume server. With 2 copies and three servers, one server may be lost. Fixed once there are volume servers.
     enum: [1, 2, 3]
-    form: {group: Basics, immutable: true, showIf: {path: volume.replicas, above: 0}, keepIfSet: true}
+    form: {group: Basics, showIf: {path: volume.replicas, above: 0}, keepIfSet: true}
   apart:
     type: string
     title: Replica placement
-    description: "servers: on different servers. zones: in different zones, which needs Kubernetes 1.35 and a zone for each copy."
+    description: "servers: on different servers. zones: in different zones, which needs Kubernetes 1.35 and a zone for each copy. Fixed once there are volume servers."
     enum: [servers, zones]
-    form: {group: Storage, level: advanced, immutable: true, showIf: {path: copies, above: 1}, keepIfSet: true}
+    form: {group: Storage, level: advanced, showIf: {path: copies, above: 1}, keepIfSet: true}
   filer:
     type: object
     title: Filer

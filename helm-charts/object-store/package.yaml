@@ -62,7 +62,12 @@ guards:
     way: Upgrade to each major version in turn.
   - path: filer.replicas
     rule: no-decrease
-    reason: A single filer or server cannot read the metadata of three filers.
+    below: 1
+    reason: A single server cannot read the objects of several.
+    way: Install under another name and copy the objects. If the new servers of a growth do not start, make room for them; until then, helm rollback brings the single server back.
+  - path: filer.replicas
+    rule: no-decrease
+    reason: A single filer cannot read the metadata of three.
     way: Install under another name and copy the objects.
   - path: copies
     rule: no-change

@@ -108,11 +108,14 @@ counted() {
   wait $!
 }
 
+# Scheduled events may delete rows as soon as they are restored.
+has_events() { [ "$(sql -e "SELECT @@event_scheduler = 'ON' AND EXISTS (SELECT 1 FROM information_schema.events)")" = 1 ]; }
+
 export_counted() {
   local rows
   rows=$(mktemp)
   export_all | counted "$rows"
-  echo "Holds at least: $(<"$rows") rows" >&2
+  has_events || echo "Holds at least: $(<"$rows") rows" >&2
 }
 
 import_all() {
@@ -120,6 +123,7 @@ import_all() {
   rows=$(mktemp)
   wait_for_writer
   counted "$rows" | sql --binary-mode
+  if has_events; then echo "Warning: The rows were not compared with the backup, since scheduled events may change them." >&2; return; fi
   arrived=$(export_all | count)
   [ "$arrived" -ge "$(<"$rows")" ] || stop "Only $arrived of the backup's $(<"$rows") rows have arrived."
 }

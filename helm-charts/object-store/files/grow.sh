@@ -12,16 +12,30 @@ persist() { until "$@"; do sleep 3; [ -z "${server:-}" ] || kill -0 "$server"; d
 has_objects() { ls /data/*.dat >/dev/null 2>&1; }
 master() { curl -sSL --fail-with-body --max-time 30 "http://${MASTERS%%,*}/$1"; }
 servers() { master dir/status | grep -o '"Url":"[^"]*"'; }
-are_others_up() { [ "$(servers | grep -cF ".$DOMAIN:")" -ge "$COPIES" ]; }
-is_registered() { servers | grep -qE "\"\[?$POD_IP\]?:"; }
+own_address() { servers | cut -d'"' -f4 | grep -E "^\[?$POD_IP\]?:"; }
+are_others_up() {
+  [ "$(servers | grep -cF ".$DOMAIN:")" -ge "$COPIES" ] || return 1
+  case $PLACEMENT in 00?) return 0 ;; esac
+  [ "$(master dir/status | grep -o '"DataNodes":\[{' | wc -l)" -ge "$COPIES" ] || { echo "The volume servers are in fewer than $COPIES zones."; return 1; }
+}
 has_placement() {
   shell "volume.configure.replication -replication $PLACEMENT"
   listed=$(shell volume.list)
   echo "$listed" | grep -q '^Topology' && ! echo "$listed" | grep 'ReplicaPlacement:' | grep -qv "ReplicaPlacement:$PLACEMENT"
 }
 evacuate() {
-  shell "volumeServer.evacuate -node $(servers | grep -E "\"\[?$POD_IP\]?:" | cut -d'"' -f4) -apply"
+  self=$(own_address) || return 1
+  # A move that was interrupted after its copy has left a file twice. The other one may have taken writes since.
+  for number in $(find /data -maxdepth 1 -name '*.dat' | sed -E 's/.*[/_]([0-9]+).dat/\1/'); do
+    holders=$(master "dir/lookup?volumeId=$number") || return 1
+    case $holders in *".$DOMAIN:"*) shell "volume.delete -node $self -volumeId $number"; return 1 ;; esac
+  done
+  shell "volumeServer.evacuate -node $self -apply"
   ! has_objects
+}
+# An interrupted move also leaves its file read-only, which would keep the space of deleted objects.
+make_writable() {
+  shell "$(shell volume.list | awk '$1 == "DataNode" {node = $2} /ReadOnly:true/ {gsub(/[^0-9]/, "", $2); print "volume.mark -writable -node", node, "-volumeId", $2}')"
 }
 
 echo "waiting for the masters, the volume servers and etcd"
@@ -38,7 +52,7 @@ sync $single $former /data
 if has_objects; then
   weed -logtostderr=true volume -dir=/data -ip="$POD_IP" -ip.bind=0.0.0.0 -master="$MASTERS" -max=1 -preStopSeconds=1 &
   server=$!
-  persist is_registered
+  persist own_address
 fi
 
 found=$(read_key $GROWN)
@@ -59,5 +73,6 @@ if [ -n "${server:-}" ]; then
 fi
 echo "copying each object to $COPIES servers"
 persist has_placement
+make_writable
 persist sh /etc/anywhere/repair.sh
 echo "the volume of the single server holds no object any more"

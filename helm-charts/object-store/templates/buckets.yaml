@@ -65,4 +65,4 @@ volumes:
         - {key: admin-access-key-id, path: admin-access-key-id}
         - {key: admin-secret-access-key, path: admin-secret-access-key}
 {{- end }}
-{{ include "common.job" (dict "context" . "component" "buckets" "seconds" 3600 "pod" (include "objectStore.bucketsPod" .)) }}
+{{ include "common.job" (dict "context" . "component" "buckets" "seconds" (empty (include "objectStore.growing" .) | ternary 3600 86400) "pod" (include "objectStore.bucketsPod" .)) }}

@@ -26,7 +26,7 @@ from tests.cluster.charts import kafka_client, s3_client
 from tests.cluster.charts.cassandra_client import CHEAP
 from tests.cluster.charts.release import Release
 from tests.cluster.charts.spark_client import TINY, command_lines, connected
-from tests.cluster.path.commands import binding, done, first_backup, rows
+from tests.cluster.path.commands import binding, done, rows
 from tests.support.waiting import wait_for
 
 pytestmark = [
@@ -259,11 +259,11 @@ def test_no_click_is_lost_or_doubled_through_a_killed_driver_rotations_growth_an
 
 
 @pytest.mark.release("data-stack-restore")
-def test_the_stack_is_restored_beside_itself_with_the_same_clicks(pipeline, aw, kubectl, request):
+def test_the_stack_is_restored_beside_itself_with_the_same_clicks(pipeline, aw, kubectl, store):
     clicks = [(number, f"page-{number % 3}") for number in range(1, 1001)]
-    request.getfixturevalue("store")  # only now, so that the first backups have the clicks
     for member in WITH_DATA:
-        first_backup(aw, member)
+        done(aw, "backups", "create", member)
+        wait_for(lambda member=member: aw.json("backups", "list", member)["results"], "it has a backup", 240)
     aw.run("projects", "create", "shop", "--cluster", "real")
     aw.run("environments", "copy", "shop/production", "copy", "--data", "--wait", "--timeout", "1100", seconds=1160)
 

@@ -2,8 +2,10 @@
 
 import json
 import random
+import re
 import secrets
 import time
+from collections import Counter
 
 import pytest
 
@@ -68,10 +70,18 @@ def test_nothing_is_lost_although_the_job_is_interrupted(aw, kubectl, s3):
     part = {"PartNumber": 1, "ETag": s3.upload_part(**upload, PartNumber=1, Body=b"part")["ETag"]}
     job = ("-n", NAME, "-l", "app.kubernetes.io/component=growth")
 
+    def files(pod):
+        return kubectl("-n", NAME, "exec", pod, "--", "find", "/data", "-name", "*.dat").split()
+
+    def stored():
+        return [file for number in range(3) for file in files(f"{NAME}-volume-{number}")]
+
+    moving = files(f"{NAME}-0")
     ledger = Ledger(lambda n: s3.put_object(Bucket="data", Key=f"numbers/{n}", Body=f"numbers/{n}"), 0.2, keyed=True)
     with ledger.running():
         began, change = time.monotonic(), aw.json(*STANDARD, "volume.persistence.size=2Gi")
         wait_for(lambda: "moving the objects" in kubectl("logs", *job, "--tail=-1", check=False), "objects move", 400)
+        wait_for(lambda: any("data_" in file and file in moving for file in stored()), "a file is copied", 120)
         kubectl("delete", "pod", *job, "--grace-period=1")
         aw.run("operations", "watch", change["id"], seconds=600)
     report = ledger.report("object-store: Small to Standard", s3_client.numbers(s3, "data"), time.monotonic() - began)
@@ -81,12 +91,11 @@ def test_nothing_is_lost_although_the_job_is_interrupted(aw, kubectl, s3):
     } == versions
     s3.complete_multipart_upload(**upload, MultipartUpload={"Parts": [part]})
     assert s3.get_object(Bucket="data", Key="unfinished")["Body"].read() == b"part"
-
-    def files(number):
-        return kubectl("-n", NAME, "exec", f"{NAME}-volume-{number}", "--", "find", "/data", "-name", "*.dat").split()
-
-    stored = [file for number in range(3) for file in files(number)]
-    assert {stored.count(file) for file in stored} == {2}
+    assert set(Counter(stored()).values()) == {2}
+    listed = kubectl(
+        "-n", NAME, "exec", f"{NAME}-volume-0", "--", "sh", "-c", ". /etc/anywhere/admin.sh; shell volume.list"
+    )
+    assert set(re.findall(r"ReadOnly:(\w+)", listed)) == {"false"}
 
 
 def test_the_former_volume_can_go_after_the_next_change_and_there_is_no_way_back(aw, kubectl, s3):
