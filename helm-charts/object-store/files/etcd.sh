@@ -16,8 +16,8 @@ copy_metadata() {
   ! is_found "$found" || { echo "Both $1/filerldb2 and etcd have metadata. Remove the one that is outdated." >&2; exit 1; }
   echo "copying the metadata of the single filer to etcd"
   ETCD_SECONDS=600 etcd "$ETCD" kv/deleterange '{"key": "AA==", "range_end": "AA=="}' >/dev/null
-  # Bound to loopback it would not reach the masters. The NetworkPolicy keeps its ports closed.
-  weed -logtostderr=true filer -defaultStoreDir="$1" -ip=127.0.0.1 -ip.bind=0.0.0.0 -port=8889 -filerGroup=move -master="$MASTERS" &
+  # Bound to loopback it would not reach the masters. The NetworkPolicy keeps its ports closed. The image has a filer.toml, which wins over the option.
+  WEED_LEVELDB2_DIR=$1/filerldb2 weed -logtostderr=true filer -defaultStoreDir="$1" -ip=127.0.0.1 -ip.bind=0.0.0.0 -port=8889 -filerGroup=move -master="$MASTERS" &
   source=$!
   until curl -sf -o /dev/null --max-time 5 http://127.0.0.1:8889/healthz; do kill -0 $source; sleep 1; done
   printf '[etcd]\nenabled = true\nservers = "%s:2379"\n' "$ETCD" >/tmp/target.toml
