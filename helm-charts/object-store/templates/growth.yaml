@@ -13,15 +13,27 @@
 {{- end -}}
 {{- end }}
 
+{{/*
+Two pods could both open the volume, so that of the Job starts when the single server, or an earlier one like it, is gone from all nodes.
+It is one term: with two, the scheduler would look again only after five minutes.
+*/}}
+{{- define "objectStore.growthAffinity" -}}
+affinity:
+  podAntiAffinity:
+    requiredDuringSchedulingIgnoredDuringExecution:
+      - topologyKey: kubernetes.io/os
+        labelSelector:
+          matchLabels:
+            {{- include "common.selectorLabels" . | nindent 12 }}
+          matchExpressions:
+            - {key: app.kubernetes.io/component, operator: In, values: [server, growth]}
+            - {key: pod-template-hash, operator: DoesNotExist}  # not the new S3 servers
+{{- end }}
+
 {{- define "objectStore.growthPod" -}}
 {{- $part := dict "context" . "component" "growth" "values" .Values.volume -}}
 {{- $pod := include "common.pod" (dict "context" . "uid" 1000) | fromYaml -}}
-{{- /* Two pods on one node could both open the volume, so this one starts when the single server, or an earlier one like it, is gone. */ -}}
-{{- $others := list
-  (dict "topologyKey" "kubernetes.io/os" "labelSelector" (dict "matchLabels" (dict "statefulset.kubernetes.io/pod-name" (printf "%s-0" (include "common.fullname" .)))))
-  (dict "topologyKey" "kubernetes.io/os" "labelSelector" (dict "matchLabels" (include "common.selector" $part | fromYaml)))
--}}
-{{- mergeOverwrite $pod (dict "affinity" (dict "podAntiAffinity" (dict "requiredDuringSchedulingIgnoredDuringExecution" $others))) | toYaml }}
+{{- mergeOverwrite $pod (include "objectStore.growthAffinity" . | fromYaml) | toYaml }}
 containers:
   - name: growth
     {{- include "common.containerImage" (dict "context" .) | nindent 4 }}
