@@ -259,7 +259,8 @@ def test_no_click_is_lost_or_doubled_through_a_killed_driver_rotations_growth_an
 
 
 @pytest.mark.release("data-stack-restore")
-def test_the_stack_is_restored_beside_itself_with_the_same_clicks(pipeline, aw, kubectl, store):
+def test_the_stack_is_restored_beside_itself_with_the_same_clicks(pipeline, aw, kubectl, request):
+    request.getfixturevalue("store")  # as an argument, it would put this test after the removal
     clicks = [(number, f"page-{number % 3}") for number in range(1, 1001)]
     for member in WITH_DATA:
         done(aw, "backups", "create", member)
