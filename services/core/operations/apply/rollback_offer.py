@@ -15,7 +15,7 @@ from services.core.models import Revision, Service
 def offer_rollback(failure: OperationFailed, service: Service, workloads: Sequence[Mapping[str, Any]]) -> None:
     """Add a rollback to the last working revision to a failure, before the other actions.
 
-    Nothing is added for a service that never worked, or when the package refuses the rollback. `workloads` are
+    Nothing is added for a service that never worked, and none is left that the package refuses. `workloads` are
     the operation's last rows of progress: old pods go on serving while new ones fail.
     """
     last = service.revisions.exclude(status="failed").select_related("version").order_by("-number").first()
@@ -25,6 +25,7 @@ def offer_rollback(failure: OperationFailed, service: Service, workloads: Sequen
     ready = [row["ready"] for row in workloads if row["kind"] in WORKLOADS and row["desired"]]
     if ready and all(ready):
         failure.kept += f" The service still has {plural(sum(ready), 'ready pod')}."
+    failure.next = [other for other in failure.next if other["action"] != "rollback"]
     if not is_allowed(service, last):
         return
     action = {
@@ -33,7 +34,7 @@ def offer_rollback(failure: OperationFailed, service: Service, workloads: Sequen
         "detail": "The last working revision.",
         "revision": last.number,
     }
-    failure.next = [action, *(other for other in failure.next if other["action"] != "rollback")]
+    failure.next = [action, *failure.next]
 
 
 def is_allowed(service: Service, revision: Revision) -> bool:

@@ -9,6 +9,7 @@ from itertools import takewhile
 from typing import Any
 
 from anywhere.clusters.gateways import Gateways
+from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.health import Cause
 from anywhere.kubernetes.release_health import cause, service_health, waits_for_work, workload_rows
@@ -78,7 +79,7 @@ def settle(
         app = next(wrong_port.starting_apps(service, seen.pods), None)
         why = wrong_port.check(run, gateways, service, app, now) if app else None
         why = why or cause(seen.objects, seen.pods, seen.events, seen.claims, now)
-        if why is None:
+        if why is None or _waits_for_a_leaving_pod(gateways, why):
             blamed = ""
         elif why.code != blamed:
             blamed, blamed_since = why.code, run.clock.now()
@@ -98,6 +99,14 @@ def settle(
         pause = min(pause * BACKOFF_FACTOR, MAX_POLL_SECONDS)
     run.end_wait()
     return seen
+
+
+def _waits_for_a_leaving_pod(gateways: Gateways, why: Cause) -> bool:
+    """Return whether a pod that is shutting down may be what keeps another one from a node."""
+    if why.code != "placement.rules" or "anti-affinity" not in why.message:
+        return False
+    pods = gateways.kubernetes.list(kinds.collection("Pod"), why.namespace)
+    return any(pod["metadata"].get("deletionTimestamp") for pod in pods)
 
 
 def _confirm_seconds(why: Cause, seen: LiveObjects) -> float:
