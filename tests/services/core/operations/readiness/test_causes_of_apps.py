@@ -99,3 +99,15 @@ def test_a_pull_without_its_secret_gets_a_second_try(world, waiting, monkeypatch
     monkeypatch.setattr(settle, "delete_blocking_pods", pull_after_ten_seconds)
     ended = finish(waiting, attempts=1)
     assert ended.state == state, ended.error
+
+
+@pytest.mark.parametrize("is_leaving", [True, False])
+def test_anti_affinity_is_not_blamed_while_another_pod_shuts_down(world, waiting, is_leaving):
+    put_pod(world)
+    message = "0/3 nodes are available: 3 node(s) didn't match pod anti-affinity rules."
+    condition = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "lastTransitionTime": ago(60)}
+    status = {"phase": "Pending", "conditions": [{**condition, "message": message}]}
+    world.cell.put({**world.cell.objects["v1", "Pod", "db", "db-1"], "status": status})
+    leaving = {"deletionTimestamp": ago(-60)} if is_leaving else {}
+    world.cell.put({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "former", "namespace": "db", **leaving}})
+    assert (finish(waiting, attempts=1).error["code"] == "placement.rules") != is_leaving
