@@ -262,9 +262,11 @@ def test_no_click_is_lost_or_doubled_through_a_killed_driver_rotations_growth_an
 def test_the_stack_is_restored_beside_itself_with_the_same_clicks(pipeline, aw, kubectl, request):
     request.getfixturevalue("store")  # as an argument, it would put this test after the removal
     clicks = [(number, f"page-{number % 3}") for number in range(1, 1001)]
-    for member in WITH_DATA:
+    aw.run("backups", "schedule", "shop-catalog")  # PostgreSQL is backed up only while its archive is on
+    for member in ("shop-kafka", "shop-cassandra", "shop-object-store"):
         done(aw, "backups", "create", member)
-        wait_for(lambda member=member: aw.json("backups", "list", member)["results"], "it has a backup", 240)
+    wait_for(lambda: aw.json("backups", "list", "shop-catalog")["results"], "the catalog has a backup", 400)
+    wait_for(lambda: aw.health("shop-catalog")["verdict"] == "healthy", "the catalog has restarted", 120)
     aw.run("projects", "create", "shop", "--cluster", "real")
     aw.run("environments", "copy", "shop/production", "copy", "--data", "--wait", "--timeout", "1100", seconds=1160)
 
