@@ -14,6 +14,7 @@ from tests.bench.result import Result
 
 PAIRS, GOAL_SECONDS = int(os.environ.get("ANYWHERE_BENCH_PAIRS", "5")), 1.0
 GOAL_RATIO = 3
+OTHERS = {"kafka": "Probe of Kafka", "cassandra": "Probe of Cassandra"}
 
 
 def measure() -> Iterator[Result]:
@@ -23,12 +24,12 @@ def measure() -> Iterator[Result]:
         return
     with portal_on_cluster() as (_, client), some_namespace() as space:
         pairs = [(_probe(client, space, f"db{number}"), _query(space, f"db{number}")) for number in range(PAIRS)]
-        others = {package: _probe(client, space, package, package) for package in ("kafka", "cassandra")}
+        others = {package: _probe(client, space, package, package) for package in OTHERS}
     ours, peer = map(statistics.median, zip(*pairs, strict=True))
     note = f"peer: kubectl exec of one query; {PAIRS} pairs; load {os.getloadavg()[0]:.1f}"
     yield Result("Probe of PostgreSQL", ours, peer, "s", f"≤ {GOAL_SECONDS:g} s", ours <= GOAL_SECONDS, note)
     for package, seconds in others.items():
-        name, met = f"Probe of {package.capitalize()}", seconds <= ours * GOAL_RATIO
+        name, met = OTHERS[package], seconds <= ours * GOAL_RATIO
         yield Result(name, seconds, ours, "s", f"ratio ≤ {GOAL_RATIO}", met, "peer: that of PostgreSQL; one install")
 
 

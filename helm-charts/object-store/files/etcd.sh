@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # The filers' store. Sourced by other scripts, which set ETCD if their pod has no member.
 ETCD=127.0.0.1
 STORE_ID=filer.store.id # the key that the first filer writes when it starts on a store

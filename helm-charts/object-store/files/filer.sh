@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # filer.sh COMMAND…: starts one of three filers on the etcd member in its pod. The first filer brings the metadata that it had alone.
 set -eu
 . /etc/anywhere/etcd.sh
@@ -12,17 +13,17 @@ wait_for_key() {
 
 case $POD_NAME in
   *-0)
-    until read_key $STORE_ID >/dev/null; do sleep 1; done
+    until read_key "$STORE_ID" >/dev/null; do sleep 1; done
     if [ -n "${GROWING:-}" ]; then
       echo "waiting until the Job of the growth has copied the metadata"
-      wait_for_key $GROWN
+      wait_for_key "$GROWN"
     elif [ -f $single/00/CURRENT ]; then
       copy_metadata /data
       mv $single $single.moved
     fi
     ;;
   # Filers that start together on an empty store give it different ids, and then replay each other's changes into it.
-  *) wait_for_key $STORE_ID ;;
+  *) wait_for_key "$STORE_ID" ;;
 esac
 
 # With a file in place of its folder, a single filer fails after a rollback, instead of serving no objects or outdated ones.

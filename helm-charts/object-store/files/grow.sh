@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Moves the objects of the former single server, whose volume is at /data, to the volume servers. Safe to repeat.
 # Clients wait for the metadata only: until the objects have moved, this pod serves them as one more volume server.
 set -eu
@@ -40,7 +41,7 @@ make_writable() {
 
 echo "waiting for the masters, the volume servers and etcd"
 persist are_others_up
-persist read_key $GROWN >/dev/null
+persist read_key "$GROWN" >/dev/null
 
 # From here on there is no way back. With a file in place of its folder, a single server fails instead of serving outdated objects.
 mkdir -p $former
@@ -55,19 +56,19 @@ if has_objects; then
   persist own_address
 fi
 
-found=$(read_key $GROWN)
+found=$(read_key "$GROWN")
 if ! is_found "$found"; then
   # The masters agree on the highest number of a volume file only when they create one. No new file may take the number of one here.
   persist master "vol/grow?count=1"
   copy_metadata $former
-  etcd "$ETCD" kv/put "{\"key\": \"$(printf $GROWN | base64)\"}" >/dev/null
+  etcd "$ETCD" kv/put "{\"key\": \"$(printf %s "$GROWN" | base64)\"}" >/dev/null
 fi
 
 echo "clients are served again; moving the objects"
 if [ -n "${server:-}" ]; then
   persist evacuate
-  kill $server
-  wait $server || true
+  kill "$server"
+  wait "$server" || true
   server=
   ! has_objects || { echo "Objects have arrived here meanwhile."; exit 1; }
 fi
