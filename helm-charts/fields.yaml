@@ -357,6 +357,7 @@ secrets:
 appBindings:
   type: object
   title: Bound services
+  optional: [nats]
   propertyNames: {pattern: "^[a-z][A-Za-z]{0,23}$", words: "a name of at most 24 letters, such as reports"}
   additionalProperties: {use: binding, form: null}
   properties:

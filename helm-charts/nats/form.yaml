@@ -11,6 +11,7 @@ properties:
   settings:
     type: object
     title: Settings
+    optional: [writersPurge]
     properties:
       sync:
         type: string

@@ -1,5 +1,6 @@
 # fixed: values that leave nothing to chance. restarts: changes that run it again. quiet: changes that must not.
 # refused: values that are refused, and words of the refusal.
+optional: [bindings.nats]
 fixed: {workers: 1}
 programs: [shop, shop-test, reports, reports-test]
 no-metrics: The program is the user's; panels and alerts read those of the kubelet.

@@ -4,6 +4,7 @@ token: [shop-router]
 programs: [shop, shop-release, shop-worker-mail, shop-cron-cleanup]
 unprobed: [shop-worker-mail]
 stops: {shop-router: holding}
+optional: [bindings.nats]
 fixed: {}
 restarts:
   - {env: {LOG_LEVEL: debug}}
