@@ -13,6 +13,7 @@ maintainer: Anywhere
 unmanaged:
   upkeep: Not needed. InnoDB purges old rows and updates its statistics by itself.
   rotation: The superuser's password is changed by hand.
+  comparedRestore: Rows are not compared while scheduled events are on.
   backups: Users that were created by SQL are left out.
 profile: server
 server:
