@@ -155,6 +155,7 @@ properties:
   settings:
     type: object
     title: Settings
+    optional: [jvmOptions]
     properties:
       heap:
         type: string
@@ -163,6 +164,15 @@ properties:
         pattern: ^$|^[1-9][0-9]*[mg]$
         words: an amount with the unit m or g, such as 512m
         form: {group: Advanced}
+      jvmOptions:
+        type: array
+        title: JVM options
+        description: For brokers, controllers and the mirror, such as -XX:MaxGCPauseMillis=50. The heap size has a separate field.
+        items:
+          type: string
+          pattern: ^-[XD][A-Za-z0-9_.,:/+=-]+$
+          words: one JVM option that begins with -X or -D, such as -XX:MaxGCPauseMillis=50
+        form: {group: Advanced, widget: list}
       extra: {use: settings, description: "Settings of server.properties, one per line as name: value.", propertyNames: {pattern: "^[a-z][a-z0-9.]*$", words: "the name of a setting, such as log.retention.hours"}}
   clusterId:
     type: string

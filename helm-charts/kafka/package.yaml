@@ -296,10 +296,11 @@ conformance:
     resources: {cpu: 200m, memory: 768Mi}
     persistence: {size: 1Gi}
     controller: {resources: {cpu: 100m, memory: 512Mi}, persistence: {size: 1Gi}}
+    settings: {jvmOptions: ["-XX:TieredStopAtLevel=1"]}
     auth: {mechanism: SCRAM-SHA-512}
     users: [{name: reader, topics: [ledger], may: [read]}]
     topics: {declared: [{name: ledger, partitions: 3}]}
-  ledger: {script: ledger.sh, write: sh -c "$SCRIPT" ledger write, read: sh -c "$SCRIPT" ledger read}
+  ledger: {script: ledger.sh, write: sh -c "$SCRIPT" ledger write, read: sh -c "$SCRIPT" ledger read, silenceSeconds: 60}
 probe:
   - {when: {path: standby.follow, equals: true}, component: mirror, command: [python3, /mirror/mirror.py, probe]}
   - timeoutSeconds: 120

@@ -46,6 +46,7 @@ topics:
 
 settings:
   heap: ""                     # empty: derived from the memory
+  jvmOptions: []               # additional JVM options, such as -XX:MaxGCPauseMillis=50
   extra: {}                    # additional settings of server.properties, name: value
 
 resources:

@@ -111,7 +111,8 @@ def _suite_input(
         unchecked["upgrade"] = errors.NO_PREVIOUS
     else:
         try:
-            _check_values(get_offered(user, package, previous.version), plan, values)
+            known = rules.without_new(values, version.values, previous.values)
+            _check_values(get_offered(user, package, previous.version), plan, known)
         except UserFault:
             unchecked["upgrade"] = errors.PREVIOUS_UNFIT
     if why_not := _why_no_growth(version, plan, values):

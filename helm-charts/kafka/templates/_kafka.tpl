@@ -93,7 +93,7 @@
 {{- /* A small controller does little work and starts sooner without the C2 compiler. */ -}}
 {{- $compiler := ternary " -XX:TieredStopAtLevel=1" "" (and $small (eq (default "" .role) "controller")) -}}
 - {name: KAFKA_HEAP_OPTS, value: "-Xms{{ $heap }} -Xmx{{ $heap }}"}
-- {name: KAFKA_JVM_PERFORMANCE_OPTS, value: "-server {{ ternary "-XX:+UseSerialGC" "-XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35" $small }}{{ $compiler }} -XX:+ExitOnOutOfMemoryError -Djava.awt.headless=true -Djava.security.properties=/etc/kafka/settings/java.security"}
+- {name: KAFKA_JVM_PERFORMANCE_OPTS, value: "-server {{ ternary "-XX:+UseSerialGC" "-XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35" $small }}{{ $compiler }} -XX:+ExitOnOutOfMemoryError -Djava.awt.headless=true -Djava.security.properties=/etc/kafka/settings/java.security{{ range .context.Values.settings.jvmOptions }} {{ . }}{{ end }}"}
 - {name: KAFKA_LOG4J_OPTS, value: "-Dlog4j2.configurationFile=/etc/kafka/settings/log4j2.yaml"}
 - {name: LOG_DIR, value: /tmp/logs}
 - {name: EXTRA_ARGS, value: "-name kafkaServer"}

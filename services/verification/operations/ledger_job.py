@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
+from typing import Any
 
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
@@ -55,7 +56,7 @@ class LedgerJob:
     progress: StepProgress
     kubernetes: KubernetesGateway
     service: Service
-    declared: Mapping[str, str]  # `conformance.ledger` of the version that is tested
+    declared: Mapping[str, Any]  # `conformance.ledger` of the version that is tested
     purpose: str = "ledger"
 
     @property

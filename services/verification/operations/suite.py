@@ -45,7 +45,7 @@ from services.verification.operations.ledger_job import LedgerJob
 from services.verification.operations.progress import LOOK_SECONDS, StepProgress
 from services.verification.operations.trial import Trial
 from services.verification.rules import ledger
-from services.verification.rules.trials import SUITE_TITLES
+from services.verification.rules.trials import SUITE_TITLES, without_new
 
 READABLE_SECONDS, REFUSAL_SECONDS = 60, 120
 NO_FIGURES = dict.fromkeys(("acknowledged", "lost", "pause_seconds"))
@@ -180,7 +180,8 @@ class Suite(Trial):
         def request() -> Operation:
             _, operation = service_requests.request_install(
                 self.cluster.organization, self.user, cluster=self.cluster, version=chart, name=name,
-                namespace=self.run.input["namespace"], plan=plan or self.declared["plan"], values=self.values,
+                namespace=self.run.input["namespace"], plan=plan or self.declared["plan"],
+                values=without_new(self.values, self.chart.values, chart.values),
             )  # fmt: skip
             return self.unscheduled(operation)
 

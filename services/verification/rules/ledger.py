@@ -34,11 +34,11 @@ def mount_of(pods: Iterable[Object], container: str) -> Mount | None:
     return None
 
 
-def pod(declared: Mapping[str, str], mount: Mount, binding: str, first: int | None, not_on: str = "") -> Object:
+def pod(declared: Mapping[str, Any], mount: Mount, binding: str, first: int | None, not_on: str = "") -> Object:
     """Return the pod that writes from `first` upward, or without that only reads; it gets nothing but the binding."""
     variables = {
         "HOME": "/tmp", "SCRIPT": declared.get("text", ""), "WRITE": declared["write"], "READ": declared["read"],  # noqa: S108
-        "FIRST": str(first or 0), "SILENCE": str(SILENCE_SECONDS),
+        "FIRST": str(first or 0), "SILENCE": str(int(declared.get("silenceSeconds", SILENCE_SECONDS))),
     }  # fmt: skip
     words = [word.replace("$", "$$") for word in command("write" if first else "idle")]  # or Kubernetes expands them
     container = jobs.container_of(CONTAINER, declared.get("image", mount["image"]), words, mount)

@@ -66,6 +66,15 @@ def suite_values(
     return patched(chosen, values({}, defaults, options))
 
 
+def without_new(chosen: Mapping[str, Any], defaults: Mapping[str, Any], earlier: Mapping[str, Any]) -> dict[str, Any]:
+    """Return values for an earlier version: without those that only the later one has in its `defaults`."""
+    kept = {key: value for key, value in chosen.items() if key in earlier or key not in defaults}
+    for key, value in kept.items():
+        if all(isinstance(one, Mapping) for one in (value, defaults.get(key), earlier.get(key))):
+            kept[key] = without_new(value, defaults[key], earlier[key])
+    return kept
+
+
 def environment(portal: str, kubernetes: str, nodes: Iterable[Raw], options: Mapping[str, str]) -> list[str]:
     """Return the lines that describe the portal and the cluster, without names and addresses."""
     keys = ("architecture", "osImage", "containerRuntimeVersion", "kubeletVersion")

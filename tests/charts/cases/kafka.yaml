@@ -2,12 +2,13 @@
 # refused: values that are refused, and words of the refusal.
 # stops: words of what a server does before it stops, by workload. since: examples that need a later Kubernetes than the oldest.
 stops: {shop: before-stop.sh, shop-controller: sleep}
-optional: [reassignment, lagExporter, backup.image, logins, service, tls.required, tls.requiredInside, tls.hosts, tls.resources, tls.image]  # --reuse-values lacks them
+optional: [settings.jvmOptions, reassignment, lagExporter, backup.image, logins, service, tls.required, tls.requiredInside, tls.hosts, tls.resources, tls.image]  # --reuse-values lacks them
 alike: [mirror, lag]
 unprobed: [shop-mirror]  # it takes no connections, and has to run while its source is away
 fixed: {auth: {password: The-same-every-time, internalPassword: Also-the-same}, clusterId: MkU3OEVBNTcwNTJENDM2Qg}
 restarts:
   - {settings: {extra: {queued.max.requests: 500}}}
+  - {settings: {jvmOptions: ["-XX:MaxGCPauseMillis=50"]}}
   - {auth: {password: Another-password}}
 quiet:
   - {reassignment: {bytesPerSecond: 2048}}
@@ -22,6 +23,7 @@ refused:
   - {case: an unknown mechanism, values: {auth: {mechanism: GSSAPI}}, words: "must be one of"}
   - {case: a cluster id of the wrong length, values: {clusterId: abc}, words: /clusterId}
   - {case: a heap without a unit, values: {settings: {heap: '512'}}, words: /settings/heap}
+  - {case: two JVM options as one, values: {settings: {jvmOptions: ["-Da=1 -Db=2"]}}, words: /settings/jvmOptions/0}
   - {case: a setting of the chart, values: {settings: {extra: {node.id: 7}}}, words: settings.extra must not contain node.id}
   - {case: a list of voters, values: {settings: {extra: {controller.quorum.voters: 1@a:9093}}}, words: settings.extra must not contain controller.quorum.voters}
   - {case: a rack of one's own, values: {settings: {extra: {broker.rack: a}}}, words: settings.extra must not contain broker.rack}

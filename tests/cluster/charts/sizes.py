@@ -20,6 +20,7 @@ LESS: dict[str, dict] = {
     "kafka": {
         "resources": {"cpu": "50m", "memory": "768Mi"},
         "persistence": DISK,
+        "settings": {"jvmOptions": ["-XX:TieredStopAtLevel=1"]},
         "controller": {"resources": {"cpu": "50m", "memory": "512Mi"}, "persistence": DISK},
     },
     "mariadb": {"resources": {"cpu": "100m", "memory": "512Mi"}, "persistence": DISK},

@@ -16,6 +16,7 @@ from tests.cluster.charts.kafka_client import QUORUM, free_ports, login, make_to
 from tests.cluster.charts.kafka_ledger import PARTITIONS, check, numbering, read_all, wait_until_whole
 from tests.cluster.charts.ledger import Ledger, found_again
 from tests.cluster.charts.release import Release, eventually
+from tests.cluster.charts.sizes import LESS
 
 pytestmark = [pytest.mark.cluster, pytest.mark.alone, pytest.mark.release("kafka")]
 TOPIC = "orders"
@@ -26,6 +27,7 @@ SMALL = {
     "controller": {"resources": {"cpu": "50m", "memory": "448Mi"}, "persistence": {"size": "1Gi"}},
     "resources": {"cpu": "50m", "memory": "640Mi"},
     "persistence": {"size": "1Gi"},
+    "settings": LESS["kafka"]["settings"],
     "topics": {"declared": [{"name": TOPIC, "partitions": PARTITIONS, "settings": {"retention.ms": 86400000}}]},
     "users": [{"name": "shop", "topics": [TOPIC], "may": ["read", "write"], "groups": ["shop"]}],
 }

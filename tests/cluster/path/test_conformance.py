@@ -116,7 +116,7 @@ def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, store, power, ind
     ended, checks = run_suite(aw, kubectl, engine, *options)
     assert ended["state"] == "succeeded", ended["error"]
     assert [checks[name]["outcome"] for name in ALWAYS_CHECKED] == ["passed"] * len(ALWAYS_CHECKED)
-    assert (checks["upgrade"]["detail"] != errors.NO_PREVIOUS) == has_previous
+    assert checks["upgrade"]["detail"] == ("" if has_previous else errors.NO_PREVIOUS)
     assert checks["grow"]["detail"] == (errors.GROWTH_REFUSED if engine == "nats" else "")
     shown = aw.json("catalog", "show", engine)["conformance"]
     assert {"Survives a node", "Restores"} <= set(shown["promises"])

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections import defaultdict
 from dataclasses import dataclass, field
 from itertools import cycle
@@ -299,6 +300,28 @@ def test_a_package_fails_that_loses_its_data_when_it_grows(world):
     world.cell.flaws = {"grows-empty"}
     _, checks = run_suite(world)
     assert having(checks, "failed") == ["grow"] and checks["grow"]["lost"] > 0
+
+
+def test_the_previous_version_is_installed_without_the_values_that_are_new(world):
+    def files(**tuning):
+        schema = json.loads(store.SCHEMA)
+        schema["properties"]["tuning"] = {"properties": {key: {} for key in tuning}, "additionalProperties": False}
+        return {"values.schema.json": json.dumps(schema), "values.yaml": f"{store.VALUES}\ntuning: {tuning}\n"}
+
+    publish(world, "0.9.0", files=files(old=1))
+    publish(world, files=files(old=1, new=1), conformance=SUITE | {"values": {"tuning": {"old": 2, "new": 2}}})
+    _, checks = run_suite(world)
+    assert checks["upgrade"]["outcome"] == "passed"
+    applied = [values["tuning"] for values in world.cell.applied]
+    assert applied[0] == {"old": 2, "new": 2} and {"old": 2} in applied
+
+
+@pytest.mark.parametrize(("declared", "seconds"), [({}, "10"), ({"silenceSeconds": 60}, "60")])
+def test_a_package_says_how_long_its_writer_may_be_silent(world, declared, seconds):
+    publish(world, conformance=SUITE | {"ledger": SUITE["ledger"] | declared})
+    world.cell.flaws = {"mute"}
+    run_suite(world)
+    assert {"name": "SILENCE", "value": seconds} in world.cell.jobs[0]["containers"][0]["env"]
 
 
 def test_a_growth_that_the_package_refuses_is_not_checked(world):
