@@ -149,6 +149,7 @@ def form(version: Version) -> dict[str, Any]:
     return {
         "schema": version.schema,
         "values": _values_of(version),
+        **({"chart_values": version.values} if version.definition.get("defaults") else {}),
         "values_yaml": version.values_yaml,
         "plans": [{"name": plan["name"], "values": plan["values"]} for plan in version.plans],
         "secrets": version.secret_paths,

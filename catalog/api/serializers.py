@@ -438,6 +438,9 @@ class FormOut(Out):
 
     schema = serializers.DictField()
     values = serializers.DictField()
+    chart_values = serializers.DictField(
+        required=False, help_text="The defaults of existing services, if `values` has some that only new ones get."
+    )
     values_yaml = serializers.CharField()
     plans = FormPlanOut(many=True)
     secrets = serializers.ListField(child=serializers.CharField())

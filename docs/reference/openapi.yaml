@@ -22162,6 +22162,11 @@ components:
         values:
           type: object
           additionalProperties: {}
+        chart_values:
+          type: object
+          additionalProperties: {}
+          description: The defaults of existing services, if `values` has some that
+            only new ones get.
         values_yaml:
           type: string
         plans:

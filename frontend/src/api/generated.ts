@@ -7368,6 +7368,10 @@ export interface components {
             values: {
                 [key: string]: unknown;
             };
+            /** @description The defaults of existing services, if `values` has some that only new ones get. */
+            chart_values?: {
+                [key: string]: unknown;
+            };
             values_yaml: string;
             plans: components["schemas"]["FormPlan"][];
             secrets: string[];

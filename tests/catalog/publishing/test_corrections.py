@@ -125,6 +125,7 @@ def test_a_corrected_default_is_that_of_new_services_only(web, publisher, owner)
     running = factories.service(acme, package=web.package)
     assert correct(publisher, defaults={"replicaCount": 3}).status_code == 200
     assert form_of(publisher)["values"]["replicaCount"] == 3
+    assert form_of(publisher)["chart_values"]["replicaCount"] == 2
     body = {"package": "web", "cluster": str(factories.cluster(acme).pk)}
     for name, given in (("first", {}), ("second", {"replicaCount": 5})):
         answer = publisher.post(

@@ -799,6 +799,18 @@ describe('values', () => {
     if (installed) expect(field).toBeDisabled()
     else expect(field).toBeEnabled()
   })
+  test('a default that only new services get is not shown as the value of this one', async () => {
+    arrange()
+    answer('get', 'catalog/packages/kafka/versions/:version/form/', {
+      schema: { properties: { tls: { type: 'boolean', title: 'TLS', 'x-form': { group: 'Basics', order: 1 } } } },
+      values: { tls: true },
+      chart_values: { tls: false },
+      plans: [],
+      secrets: [],
+    })
+    renderAt('/o/tern/services/s1/settings/configuration?do=change')
+    expect(await screen.findByRole('switch', { name: 'TLS' })).not.toBeChecked()
+  })
   test('a conflict shows the concurrent change and reapplies the edit on top', async () => {
     arrange()
     answer('post', 'services/s1/plan/', planned(plan), 202)

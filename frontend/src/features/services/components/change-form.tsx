@@ -46,6 +46,9 @@ const baselineOf = (service: Service, now: ServiceValues): ChangeBaseline => ({
   generation: service.desired.generation,
 })
 
+const defaultsOf = (form: PackageForm, plan: string): ServiceValues['values'] =>
+  mergeValues(form.chart_values ?? form.values, form.plans.find((each) => each.name === plan)?.values ?? {})
+
 function Choices({
   service,
   seen,
@@ -138,10 +141,7 @@ function Fields({
     () => offered?.filter((each) => each.service !== service.name || each.namespace !== service.namespace) ?? null,
     [offered, service.name, service.namespace],
   )
-  const base = useMemo(
-    () => mergeValues(form.values, form.plans.find((plan) => plan.name === draft.plan)?.values ?? {}),
-    [form, draft.plan],
-  )
+  const base = useMemo(() => defaultsOf(form, draft.plan), [form, draft.plan])
   return (
     <div className="split" style={{ '--rail': '23rem' }}>
       <section className="card" aria-label="Settings">
@@ -229,10 +229,9 @@ export function ChangeForm({
   }
   const check = () => {
     if (!form.data) return
-    const plan = form.data.plans.find((each) => each.name === draft.plan)?.values ?? {}
     const found = validateValues(
       form.data.schema,
-      withSecrets(mergeValues(form.data.values, plan, draft.values), draft.secrets),
+      withSecrets(mergeValues(defaultsOf(form.data, draft.plan), draft.values), draft.secrets),
     )
     setErrors(found)
     if (Object.keys(found).length === 0) setChecking(true)
