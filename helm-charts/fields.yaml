@@ -365,7 +365,7 @@ appBindings:
     mysql: {use: binding, title: MariaDB, description: "Sets the MYSQL variables, and DATABASE_URL unless a PostgreSQL is bound.", form: {accepts: mysql, level: advanced}}
     cache: {use: binding, title: Valkey, description: Sets REDIS_URL., form: {accepts: redis}}
     objectStore: {use: binding, title: Object store, description: "Sets AWS_ENDPOINT_URL, the AWS keys and S3_BUCKET.", form: {accepts: s3}}
-    kafka: {use: binding, title: Kafka, description: "Sets KAFKA_BOOTSTRAP_SERVERS, KAFKA_USERNAME and KAFKA_PASSWORD.", form: {accepts: kafka, level: advanced}}
+    kafka: {use: binding, title: Kafka, description: "Sets KAFKA_BOOTSTRAP_SERVERS, KAFKA_SASL_MECHANISM, KAFKA_USERNAME and KAFKA_PASSWORD.", form: {accepts: kafka, level: advanced}}
     rabbitmq: {use: binding, title: RabbitMQ, description: Sets AMQP_URL and RABBITMQ_URL., form: {accepts: rabbitmq, level: advanced}}
     nats: {use: binding, title: NATS, description: Sets NATS_URL., form: {accepts: nats, level: advanced}}
     cassandra: {use: binding, title: Cassandra, description: "Sets CASSANDRA_HOST, CASSANDRA_USERNAME and CASSANDRA_PASSWORD.", form: {accepts: cassandra, level: advanced}}

@@ -15,7 +15,7 @@ from catalog.rules.values import find, holds, overlay
 CAPABILITIES = {  # title and meaning, by the key in `unmanaged`
     "tls": ("TLS", "Clients can connect with certificates that are generated and renewed."),
     "users": ("Users", "You create and delete users, each with a level of access."),
-    "bindingLogins": ("Login per binding", "A web app or job that you bind gets its own login. Others share one."),
+    "bindingLogins": ("Login per binding", "A web app, a job or a Spark that you bind gets its own login."),
     "rotation": ("Rotation", "A user's password is replaced while the bound services keep working."),
     "backups": ("Backups", "On a schedule and on demand, once there is a storage for them."),
     "comparedRestore": ("Compared restore", "A backup records what it holds, and a drill fails when less arrives."),

@@ -44,7 +44,7 @@ NEEDED_VALUES = {
 NAMING_VALUES = (
     "scaling", "guards", "volumes", "upgrades", "costs", "procedures", "consoles", "clients", "endpoints", "pages",
     "snippets", "failover", "volumeBackups", "rebuild", "role", "probe", "drill", "download", "import",
-    "reports",
+    "reports", "disruptions",
 )  # fmt: skip
 
 
@@ -268,6 +268,8 @@ def _paths_of(part: str, entry: Mapping[str, Any]) -> list[str | None]:
         return NAMED_VALUE.findall(entry.get("path", ""))
     if part == "procedures":
         return [condition["path"] for condition in conditions(entry.get("upkeep", {}).get("when"))]
+    if part == "disruptions":
+        return [condition["path"] for condition in conditions(entry["to"])]
     if part == "endpoints":
         return [(entry.get("forward") or {}).get("nodes")]
     if part == "role":

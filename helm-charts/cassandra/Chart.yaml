@@ -2,7 +2,7 @@ apiVersion: v2
 name: cassandra
 description: Apache Cassandra, the wide column store, as one server or a ring with three replicas of every row.
 type: application
-version: 1.11.0
+version: 1.11.1
 appVersion: "5.0.9"
 kubeVersion: ">=1.29.0-0"
 dependencies:

@@ -100,7 +100,8 @@ procedures:
     title: Repair
     summary: Compares and synchronizes the replicas of every row, one server at a time. Without it, deleted rows can come back.
     upkeep:
-      schedule: "0 3 * * 7"  # tombstones are kept for ten days
+      schedule: "0 3 * * 7"
+      risk: Deleted rows can come back unless it runs within gc_grace_seconds, by default ten days.
       when: {path: replicas, above: 1}
       afterAbsence:  # for which the other servers have kept no hints
         - {when: {path: settings.extra.hinted_handoff_enabled, equals: false}, longerThan: 0s}

@@ -84,7 +84,7 @@ properties:
     use: tlsWithSidecar
     optional: [required, requiredInside, hosts, resources, image]
     properties:
-      enabled: {description: "Clients can use TLS at the port 9097. Those without TLS keep working, unless you name your own certificate."}
+      enabled: {description: "Clients can use TLS at the port 9097. Those without TLS keep working, unless you name your own certificate. The portal turns it on for new services."}
       required:
         type: boolean
         title: Require TLS from outside
@@ -128,7 +128,7 @@ properties:
       declared:
         type: array
         title: Topics
-        description: Created if missing; partitions are added and settings are kept as declared here. Retention is lowered only when you change it here. A removed setting returns to its default, unless it decides when records are deleted. No topic is deleted.
+        description: Created if missing; partitions are added but never removed, and settings are kept as declared here. Retention is lowered only when you change it here. A removed setting returns to its default, unless it decides when records are deleted. No topic is deleted.
         examples: [[{name: orders, partitions: 6, settings: {retention.ms: 604800000}}]]
         maxItems: 200
         items:
@@ -167,7 +167,7 @@ properties:
       jvmOptions:
         type: array
         title: JVM options
-        description: For brokers, controllers and the mirror, such as -XX:MaxGCPauseMillis=50. The heap size has a separate field.
+        description: A list of options for brokers, controllers and the mirror. One is -XX:MaxGCPauseMillis=50. The heap size has a separate field.
         items:
           type: string
           pattern: ^-[XD][A-Za-z0-9_.,:/+=-]+$

@@ -83,6 +83,10 @@ scaling:
       - {title: Unregister the removed brokers, pods: one, container: kafka, command: [bash, /etc/kafka/settings/move.sh, forget, "{leaving}"], timeoutSeconds: 300}
       - *replicate  # a growth may have failed for lack of room
     afterOut: *afterOut
+disruptions:
+  - when: {path: replicas, equals: 1}
+    to: {path: replicas, above: 1}
+    text: Writes pause while the first broker restarts, and there is no way back to one broker. Whatever the plan says, the first three brokers are also the controllers, of which it can lose one.
 guards:
   - path: replicas
     rule: no-decrease

@@ -19,7 +19,7 @@ properties:
         description: "always: before a message is acknowledged. An interval is faster, but a power failure can lose what was acknowledged in it."
         enum: [always, 1s, 10s, 2m]
         form: {group: Storage}
-      writersPurge: {type: boolean, title: Writers may purge, description: "Users with write access may purge any stream. They need that to replace or delete an object.", form: {group: Advanced}}
+      writersPurge: {type: boolean, title: Writers may purge, description: "Users with write access may purge any stream. They need that to replace or delete an object. The portal turns it on for new services.", form: {group: Advanced}}
       maxPayloadKiB: {type: integer, title: Largest message, description: A larger one is refused., minimum: 1, maximum: 8192, form: {group: Advanced, unit: KiB}}
       maxConnections: {type: integer, title: Connections, description: The most that each server accepts., minimum: 10, maximum: 1000000, form: {group: Advanced}}
   metrics: {use: exporterMetrics}

@@ -108,7 +108,7 @@ properties:
   copies:
     type: integer
     title: Copies per object
-    description: Each on a different volume server. With 2 copies and three servers, one server may be lost. Fixed once there are volume servers.
+    description: Fixed once there are volume servers. Each copy is on a different one. With 2 copies and three servers, one server may be lost.
     enum: [1, 2, 3]
     form: {group: Basics, showIf: {path: volume.replicas, above: 0}, keepIfSet: true}
   apart:

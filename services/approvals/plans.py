@@ -21,7 +21,7 @@ from anywhere.lib import helm_yaml, redact
 from anywhere.operations.models import Operation
 from services.approvals.selectors import guard_of_changes
 from services.core.models import Service
-from services.core.selectors.effective_values import masked_values
+from services.core.selectors.effective_values import disruptions, masked_values, merged_values
 
 # These change no desired state and delete no data, or have a check of their own.
 ROUTINE = {
@@ -87,14 +87,15 @@ def on_save(instance: Model, created: bool, update_fields: frozenset[str] | None
 
 def note(
     cluster: Cluster, name: str, summary: str, changes: Sequence[Mapping[str, Any]] = (),
-    values: Mapping[str, Any] | None = None, *, guard: Cluster | None = None,
+    values: Mapping[str, Any] | None = None, *, guard: Cluster | None = None, details: Sequence[str] = (),
 ) -> None:  # fmt: skip
     """Add a step that the call's audit entries do not show, such as one that a worker takes later. Pass no secret.
 
     `guard` is the cluster whose rule applies, if that is another.
     """
     if record := _current.get():
-        record.noted.append((guard or cluster, PlannedStep(cluster.name, name, summary, [], changes, _yaml(values))))
+        step = PlannedStep(cluster.name, name, summary, list(details), changes, _yaml(values))
+        record.noted.append((guard or cluster, step))
 
 
 def note_service(guard: Cluster, service: Service, summary: str, details: Sequence[str]) -> None:
@@ -161,6 +162,7 @@ def _with_desired_state(step: PlannedStep, service: Service) -> PlannedStep:
     package = f"package: {service.package.reference} {service.version.version}"
     plan = [f"plan: {service.plan}"] if service.plan else []
     step.details = list(dict.fromkeys([package, *plan, f"namespace: {service.namespace}", *step.details]))
+    step.details += disruptions(service, service.version, merged_values(service))
     hidden = sorted(path for path, text in (service.secrets or {}).items() if "{{" in str(text))
     step.details += [f"{path}: this masked value has a template, which the chart may run" for path in hidden]
     step.values = _yaml(redact.data(masked_values(service), service.secret_texts))

@@ -25,6 +25,9 @@
 {{- fail (printf "\n\nsettings.extra must not contain %s: the chart manages it.\n" $name) -}}
 {{- end -}}
 {{- end -}}
+{{- range .Values.settings.jvmOptions -}}
+{{- if regexMatch "^-Xm[sx]" . }}{{ fail (printf "\n\nsettings.jvmOptions has %s. Set the heap size in settings.heap instead.\n" .) }}{{ end -}}
+{{- end -}}
 {{- $seen := dict .Values.auth.username true "node" true -}}
 {{- range include "kafka.users" . | fromJsonArray | rest -}}
 {{- if or (hasKey $seen .name) (hasKey $seen .suffix) }}{{ fail (printf "\n\nusers names %s, which already exists. User names must be unique, and %s and node are taken.\n" .name $.Values.auth.username) }}{{ end -}}
@@ -34,7 +37,7 @@
 {{- $seen = dict -}}
 {{- range .Values.topics.declared -}}
 {{- if hasKey $seen .name }}{{ fail (printf "\n\ntopics.declared names %s twice.\n" .name) }}{{ end -}}
-{{- if gt (int (default 1 .replicas)) $wanted }}{{ fail (printf "\n\nThe topic %s asks for %d replicas, but there are %d brokers. Use fewer replicas or more brokers.\n" .name (int .replicas) $wanted) }}{{ end -}}
+{{- if gt (int (default 1 .replicas)) $wanted }}{{ fail (printf "\n\nThe topic %s asks for %d replicas, but the number of brokers is %d. Use fewer replicas or more brokers.\n" .name (int .replicas) $wanted) }}{{ end -}}
 {{- $_ := set $seen .name true -}}
 {{- end -}}
 {{- if not .Values.tls.required -}}

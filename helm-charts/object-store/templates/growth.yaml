@@ -61,7 +61,6 @@ volumes:
 {{- $job := include "common.job" (dict "context" . "component" "growth" "pod" (include "objectStore.growthPod" .)) | fromYaml }}
 {{- /* It serves objects, so it never gives up. */}}
 {{- $_ := set (unset $job.spec "activeDeadlineSeconds") "backoffLimit" 100000 }}
-{{- $_ := set $job.metadata "annotations" (dict "anywhere/effect" "Moves the objects to the volume servers, with no way back. Requests fail until the new servers have started and have the metadata: some minutes, or hours for millions of objects") }}
 {{ toYaml $job }}
 {{- if .Values.networkPolicy.enabled }}
 ---

@@ -53,6 +53,7 @@ class StackChoice:
     values: Mapping[str, Any]  # by member
     without: Sequence[str] = ()
     secrets: Mapping[str, Mapping[str, str]] = field(default_factory=dict, repr=False)  # for the masks in `values`
+    plans: Mapping[str, str] = field(default_factory=dict)  # of the members that do not follow `plan`
 
 
 def stack_choice(version: Version, body: Mapping[str, Any], name: str = "", namespace: str = "") -> StackChoice:
@@ -112,11 +113,12 @@ def _choose_member(
 ) -> MemberChoice:
     values = rules.with_bindings(member.get("values") or {}, member, secrets)
     values = overlay([values, wanted.values.get(member["name"]) or {}])
-    values = service_choices.values_of_new(version, rules.plan_of(member, plan), values)
+    own_plan = wanted.plans.get(member["name"]) or rules.plan_of(member, plan)
+    values = service_choices.values_of_new(version, own_plan, values)
     kept = service_choices.secrets_of_predecessor(cluster, wanted.namespace, name, version, values) if cluster else {}
     kept |= wanted.secrets.get(member["name"], {})
     try:
-        choice = service_choices.validated_choice(version, rules.plan_of(member, plan), values, kept)
+        choice = service_choices.validated_choice(version, own_plan, values, kept)
     except errors.InvalidValues as bad:
         found = {f"values.{member['name']}.{path}": messages for path, messages in (bad.fields or {}).items()}
         raise errors.InvalidValues(f"{member['name']}: {bad.detail}", fields=found) from None

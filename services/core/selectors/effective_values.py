@@ -9,7 +9,7 @@ from typing import Any
 from anywhere.operations.models import FINAL, Operation
 from catalog.models import Version
 from catalog.rules.definition import is_application
-from catalog.rules.values import MASK, MASKED, find, insert_secrets, on_defaults
+from catalog.rules.values import MASK, MASKED, find, holds, insert_secrets, on_defaults
 from services.core.models import Revision, Service, Verdict
 from services.core.rules.apply import server
 from services.core.rules.values import found_secrets
@@ -66,6 +66,13 @@ def last_working_values(service: Service) -> dict[str, Any]:
     """Return the merged values of the last revision whose operation completed, {} if there is none."""
     last = service.revisions.exclude(status="failed").select_related("version").order_by("-number").first()
     return merged(last.version, last.plan, last.values) if last else {}
+
+
+def disruptions(service: Service, version: Version, after: Mapping[str, Any]) -> list[str]:
+    """Return how a change to these merged values interrupts the service's clients, in the package's words."""
+    possible = [one for one in version.definition.get("disruptions", ()) if holds({"when": one["to"]}, after)]
+    before = last_running_values(service) if possible else {}
+    return [one["text"] for one in possible if before and holds(one, before)]
 
 
 def last_running_values(service: Service) -> dict[str, Any]:

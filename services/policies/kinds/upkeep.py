@@ -71,9 +71,15 @@ class Upkeep(PolicyKind):
     def describe(self, service: Service, spec: Spec) -> str:
         """Return, for example, "Repair at 03:00 on Sunday (UTC), and after a pod's long absence"."""
         procedure = declared(service.version.definition).get(spec["procedure"])
-        if procedure is None or not spec["enabled"]:
-            return f"{procedure['title'] if procedure else spec['procedure']} is turned off"
-        also = ", and after a pod's long absence" if procedure["upkeep"].get("afterAbsence") else ""
+        if procedure is None:
+            return f"{spec['procedure']} is turned off"
+        upkeep = procedure["upkeep"]
+        risk = f". {upkeep['risk'].rstrip('.')}" if "risk" in upkeep else ""
+        if not spec["enabled"]:
+            return f"{procedure['title']} is turned off{risk}"
+        also = ", and after a pod's long absence" if upkeep.get("afterAbsence") else ""
+        if spec["cron"] and cron.longest_interval(spec["cron"]) > cron.longest_interval(upkeep["schedule"]):
+            also += risk
         return f"{procedure['title']} {cron.in_words(_schedule(procedure, spec))} ({spec['time_zone']}){also}"
 
     def check(self, service: Service, spec: Spec) -> Spec:

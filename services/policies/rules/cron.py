@@ -34,6 +34,12 @@ def next_runs(expression: str, zone: str, after: datetime, count: int) -> list[d
     return list(islice((run for run in runs if run > after), count))
 
 
+def longest_interval(expression: str) -> timedelta:
+    """Return the longest time between two runs, as far as the first ones of a year show it."""
+    runs = next_runs(expression, "UTC", datetime(2001, 1, 1, tzinfo=UTC), RUNS_CHECKED)
+    return max((later - earlier for earlier, later in pairwise(runs)), default=timedelta.max)
+
+
 def last_run(expression: str, zone: str, after: datetime, now: datetime) -> datetime | None:
     """Return the newest run between two times, `now` included; None when there is none."""
     newest = None

@@ -26,7 +26,7 @@ Changes = list[dict[str, Any]]
 
 
 def compare(target: SetTarget, row: Installed, version: Version) -> tuple[dict[str, Any], Changes, list[str]]:
-    """Return the body of a change request for each service that differs, the changes, and notes on what stays."""
+    """Return the body of a change request for each service that differs, the changes, and notes on them."""
     services = installed.services_of(row)
     bodies, changes, notes = {}, [], []
     if isinstance(row, Stack):
@@ -35,18 +35,20 @@ def compare(target: SetTarget, row: Installed, version: Version) -> tuple[dict[s
         changes += [change("plan", row.plan, target.plan)] * (row.plan != target.plan)
     for member, service in services.items():
         spec = target.specs[member]
-        chart, plan = (service.version, plans[member]) if member else (version, target.plan)
+        chart, plan = (service.version, spec.plan or plans[member]) if member else (version, target.plan)
         values = overlay([base[member], spec.values]) if member else spec.values
         values = _with_portal_values(service, spec, chart, plan, values)
         body = {"version": chart, "plan": plan, "values": values, "secrets": spec.secrets}
         if _is_identical(service, spec, body):
             continue
-        body, kept = one_way.with_kept(service, body)
-        notes += [f"{service.name}: {note}" if member else note for note in kept]
+        body, own_notes = one_way.with_kept(service, body)
         with errors_at(path_in(member, "values")):
             if found := _changes(service, spec, body):
                 bodies[member] = body
                 changes += in_document(member, found)
+                after = effective_values.merged(body["version"], plan, body["values"])
+                own_notes += effective_values.disruptions(service, body["version"], after)
+        notes += [f"{service.name}: {note}" if member else note for note in own_notes]
     if isinstance(row, Service) and row.hook_seconds != target.hook_seconds:
         changes.append(change("hookSeconds", row.hook_seconds, target.hook_seconds))
     return bodies, changes, notes

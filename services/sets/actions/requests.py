@@ -220,7 +220,7 @@ def _note_for_approval(applier: SetApplier, line: PlannedTarget, guard: Cluster 
         changes = [{"what": "value", "to_default": False, **one} for one in line.changes]
         values = {member: spec.values for member, spec in target.specs.items()}
         title = f"{line.title} (set {applier.name})" if applier.name else line.title
-        plans.note(cluster, target.name, title, changes, values.get(ALONE, values), guard=guard)
+        plans.note(cluster, target.name, title, changes, values.get(ALONE, values), guard=guard, details=line.notes)
 
 
 def _subject_id(applier: SetApplier) -> UUID:

@@ -132,6 +132,9 @@ class DocumentResolver:
         for member, chart in versions.items():
             with errors_at(path_in(member, "").rstrip(".")):
                 target.specs[member] = self._spec(chart, entry.settings(member), entry.values(member))
+            if member and (plan := entry.settings(member).get("plan")):
+                with errors_at(path_in(member, "plan")):
+                    target.specs[member].plan = service_choices.plan_name(chart, plan)
         if row and (row.managed_by or {}).get("name") != self.name:
             _check_protection_is_named(entry, row)
         return entry

@@ -139,6 +139,7 @@ class SetApplier:
             version, target.plan, target.name, target.namespace,
             values={member: spec.values for member, spec in target.specs.items()},
             secrets={member: spec.secrets for member, spec in target.specs.items()},
+            plans={member: spec.plan for member, spec in target.specs.items()},
             without=[one["name"] for one in version.definition["members"] if one["name"] not in target.specs],
         )  # fmt: skip
         return stack_requests.request_install(self.organization, self.user, cluster=cluster, wanted=choice)
@@ -172,6 +173,7 @@ def _contents(target: SetTarget, row: Installed) -> Changes:
     for member, service in installed.services_of(row).items():
         spec = target.specs[member]
         changes += [change(path_in(member, "version"), None, service.version.version)] * bool(member)
+        changes += [change(path_in(member, "plan"), None, spec.plan)] * bool(spec.plan)
         with errors_at(path_in(member, "values")):
             check_masks(spec, service.secrets or {})
         before, after = edits.Intent("", "", {}, {}), edits.Intent("", "", spec.values, spec.values)

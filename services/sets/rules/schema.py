@@ -54,9 +54,10 @@ _INSTALL = {
 }
 _HOOKS = {"type": "integer", "minimum": 1, "maximum": 86400, "description": "How long each hook of the chart may run."}
 _SERVICE = {**_INSTALL, **_SETTINGS, "hookSeconds": _HOOKS}
+_MEMBER = {**_SETTINGS, "plan": _text("By default that which the stack's plan gives it.")}
 _STACK = {
     **_INSTALL,
-    "members": _map("Settings by member.", _map("A member's settings.", False) | {"properties": _SETTINGS}),
+    "members": _map("Settings by member.", _map("A member's settings.", False) | {"properties": _MEMBER}),
     "without": _list("Optional members to leave out.", _text("A member.")),
 }
 _SET = {

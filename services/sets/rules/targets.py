@@ -27,6 +27,7 @@ class ServiceSpec:
     policies: list[tuple[str, dict[str, Any]]]
     labels: dict[str, str]
     deletion_protection: bool
+    plan: str = ""  # a member's own, in place of that which the stack's plan gives it
 
 
 @dataclass
@@ -73,7 +74,7 @@ class PlannedTarget:
     target: SetTarget
     action: str
     changes: list[dict[str, Any]] = field(default_factory=list)
-    notes: list[str] = field(default_factory=list)  # what does not follow the file, or not yet
+    notes: list[str] = field(default_factory=list)  # what it interrupts, and what does not follow the file
 
     @property
     def title(self) -> str:

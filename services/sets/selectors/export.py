@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from catalog.rules.schema import generated_secrets
+from catalog.rules.stack import plan_of
 from catalog.rules.values import MASKED, difference, find, insert_secrets, keys_of, put
 from services.core.models import Service, Stack
 from services.core.rules.network.binding_names import qualified
@@ -39,10 +40,15 @@ def _given(fields: Mapping[str, Any]) -> dict[str, Any]:
 def _of_stack(stack: Stack) -> dict[str, Any]:
     members = installed.services_of(stack)
     base = installed.stack_values(stack.version, stack.name, {name: one.version for name, one in members.items()})
+    plans = {member["name"]: plan_of(member, stack.plan) for member in stack.version.definition["members"]}
+
+    def settings(name: str, service: Service) -> dict[str, Any]:
+        return _given({"plan": "" if service.plan == plans[name] else service.plan}) | _settings(service, base[name])
+
     return {
         "kind": "Stack",
         "without": [name for name in base if name not in members],
-        "members": _given({name: _settings(service, base[name]) for name, service in members.items()}),
+        "members": _given({name: settings(name, service) for name, service in members.items()}),
     }
 
 

@@ -22,6 +22,7 @@ refused:
   - {case: the name of the nodes as user, values: {auth: {username: node}}, words: /auth/username}
   - {case: an unknown mechanism, values: {auth: {mechanism: GSSAPI}}, words: "must be one of"}
   - {case: a cluster id of the wrong length, values: {clusterId: abc}, words: /clusterId}
+  - {case: a heap as a JVM option, values: {settings: {jvmOptions: [-Xmx8g]}}, words: settings.heap}
   - {case: a heap without a unit, values: {settings: {heap: '512'}}, words: /settings/heap}
   - {case: two JVM options as one, values: {settings: {jvmOptions: ["-Da=1 -Db=2"]}}, words: /settings/jvmOptions/0}
   - {case: a setting of the chart, values: {settings: {extra: {node.id: 7}}}, words: settings.extra must not contain node.id}
@@ -31,7 +32,7 @@ refused:
   - {case: no partition, values: {topics: {partitions: 0}}, words: 'minimum: got 0, want 1'}
   - {case: a port out of range, values: {external: {firstNodePort: 65535}}, words: /external/firstNodePort}
   - {case: the last port out of range, values: {replicas: 9, controllers: 3, external: {enabled: true, firstNodePort: 65530}}, words: the last port would be above 65535}
-  - {case: a topic with more replicas than nodes, values: {topics: {declared: [{name: orders, replicas: 3}]}}, words: "asks for 3 replicas, but there are 1 brokers"}
+  - {case: a topic with more replicas than nodes, values: {topics: {declared: [{name: orders, replicas: 3}]}}, words: "asks for 3 replicas, but the number of brokers is 1"}
   - {case: a topic declared twice, values: {topics: {declared: [{name: orders}, {name: orders}]}}, words: names orders twice}
   - {case: a topic with a space, values: {topics: {declared: [{name: my orders}]}}, words: /topics/declared/0/name}
   - {case: a user declared twice, values: {users: [{name: shop, topics: [a], may: [read]}, {name: shop, topics: [b], may: [read]}]}, words: "users names shop, which already exists"}

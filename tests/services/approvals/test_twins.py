@@ -21,6 +21,7 @@ from services.core.selectors import previews
 from services.standbys.models import Standby
 from tests.services.approvals.routes import NIGHTLY, NOTE
 from tests.services.core.operations.conftest import render
+from tests.services.core.operations.disruptions import PAUSE, declare_disruption
 from tests.services.moves.two_clusters import end
 from tests.support import factories, fakes
 
@@ -159,6 +160,16 @@ def test_a_moved_twin_stays_guarded_and_a_service_that_has_left_the_cluster_does
     company.ask(path(third.services.get()), NOTE, "patch")
     left = company.staging.services.get(state="present")
     assert company.bob.patch(f"/api/v1/{path(left)}", NOTE).status_code == 202
+
+
+def test_the_second_person_reads_what_a_change_interrupts(company):
+    declare_disruption(company.world)
+    company.approve(company.ask(f"{company.org}apply/", files("shop", "{}", "production")))
+    end(Operation.objects.get(kind="apply_set"))
+    for values, is_told in (({"replicas": 3}, True), ({"note": "a"}, False)):
+        by_file = company.ask(f"{company.org}apply/", files("shop", values, "production"))
+        direct = company.ask(path(company.db), {"values": values}, "patch")
+        assert [PAUSE in shown(company, request) for request in (by_file, direct)] == [is_told] * 2
 
 
 def test_newer_files_of_a_set_outdate_the_request_for_older_ones(company):

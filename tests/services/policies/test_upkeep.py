@@ -85,6 +85,14 @@ def test_it_runs_once_each_sunday(ring):
     assert ring.overdue(SUNDAY + 2 * WEEK + timedelta(hours=23)) == []
 
 
+@pytest.mark.parametrize(
+    ("spec", "warns"),
+    [({}, False), ({"cron": "0 1 * * 3"}, False), ({"cron": "0 1 1 * *"}, True), ({"enabled": False}, True)],
+)
+def test_a_rarer_schedule_names_the_risk(ring, spec, warns):
+    assert ("Deleted rows" in upkeep.Upkeep().describe(ring.rows, upkeep.default_spec("repair") | spec)) == warns
+
+
 def test_three_missed_runs_are_made_up_by_one(ring):
     assert ring.at(MONDAY + timedelta(days=24)) + ring.run(hours=1) == ["Repair"]
 

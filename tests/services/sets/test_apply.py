@@ -274,6 +274,18 @@ def test_a_stack_is_installed_changed_exported_and_pruned(git):
     assert (git.apply(**PRUNE_ALL), Stack.objects.get().state) == ({"x": "prune"}, "uninstalled")
 
 
+@pytest.mark.usefixtures("pair")
+def test_a_member_keeps_a_plan_of_its_own_through_an_export(git):
+    git.apply(document("x", kind="Stack", package="pair"))
+    git.world.change(service("x-first"), plan="large")
+    git.work()
+    text = git.export("x-first")
+    assert git.apply(text) == {"x": "none"}
+    git.apply(text.replace("name: x\n", "name: copy\n"))
+    assert [service(name).plan for name in ("x-first", "copy-first", "copy-second")] == ["large", "large", "small"]
+    assert "members.first.plan" in git.send(text.replace("large", "huge"))["detail"]
+
+
 def test_the_schema_for_editors_accepts_the_example_and_knows_bundled_values(client, settings):
     schema = client.get("/schemas/anywhere.json").json()
     example = (settings.ROOT / "docs/how-to/keep-services-in-git.md").read_text().split("```")[1].removeprefix("yaml")

@@ -25,7 +25,7 @@ from services.core.actions import service_choices
 from services.core.actions.service_choices import Choice
 from services.core.models import Service
 from services.core.operations import failures
-from services.core.operations.checks import ingress_checks
+from services.core.operations.checks import change_checks, ingress_checks
 from services.core.operations.checks.dry_run import MAX_CONNECTIONS, DryRunNamespace, in_namespace, is_object_error
 from services.core.operations.checks.preflight import missing_prerequisites, value_warnings
 from services.core.operations.procedures import guided_scaling
@@ -167,8 +167,9 @@ def compare(service: Service, after: DesiredRelease, gateways: Gateways) -> Comp
     network = _network_findings(service, gateways, wanted, fresh)
     if any(obj.get("kind") in ("Ingress", "HTTPRoute") for obj in fresh):
         network += domains.findings(after.version.definition, after.merged)
-    answers += [_answer(finding) for finding in network if finding.level == "error"]
-    warned += [_answer(finding) for finding in (*network, *value_warnings(after)) if finding.level == "warning"]
+    checked = [*change_checks.findings(service, after, gateways, objects, before), *network]
+    answers += [_answer(finding) for finding in checked if finding.level == "error"]
+    warned += [_answer(finding) for finding in (*checked, *value_warnings(after)) if finding.level == "warning"]
     warned += map(_answer, missing_prerequisites(service.cluster, [after]))  # not every change needs them
     differing = {
         f"{obj.get('kind')} {obj['metadata'].get('name')}": places

@@ -29,7 +29,7 @@ from catalog.rules.type_warnings import type_warnings
 from catalog.rules.typos import find_typos
 from services.core import extensions
 from services.core.models import Service
-from services.core.operations.checks import dry_run, fresh_inventory, ingress_checks, namespaces
+from services.core.operations.checks import change_checks, dry_run, fresh_inventory, ingress_checks, namespaces
 from services.core.operations.checks.namespaces import NamespaceState
 from services.core.operations.release import binding_copies, definitions, desired_release, ownership
 from services.core.operations.release.desired_release import DesiredRelease
@@ -121,6 +121,7 @@ def findings(
         cluster, wanted.release, found, admission.missing_permissions(answers, denied, wanted.namespace, objects)
     )
     found += ingress_checks.findings(gateways.kubernetes, objects, wanted.namespace)
+    found += change_checks.findings(owner, wanted, gateways, objects) if upgrade and owner else []
     found += _remarks(wanted, objects, upgrade)
     found += [] if upgrade else _refusals(cluster, [wanted])
     found += preflight_findings.downloads(wanted.version.definition, wanted.merged)

@@ -19,7 +19,6 @@ from anywhere.lib.redact import MASK
 Object = Mapping[str, Any]
 Key = tuple[str, str, str]  # kind, namespace, name
 
-EFFECT = "anywhere/effect"
 _NOISE_META = ("managedFields", "resourceVersion", "uid", "generation", "creationTimestamp", "selfLink", "finalizers")
 _NOISE_ANNOTATIONS = (
     "deployment.kubernetes.io/revision",
@@ -101,10 +100,8 @@ def _text(obj: Mapping[str, Any]) -> list[str]:
 
 
 def created(obj: Object, namespace: str) -> ObjectChange:
-    """Return the change for an object that does not exist yet. Its chart may say how that disturbs clients."""
+    """Return the change for an object that does not exist yet."""
     kind, where, name = key_of(obj, namespace)
-    if effect := ((obj.get("metadata") or {}).get("annotations") or {}).get(EFFECT):
-        return ObjectChange(kind, name, where, "create", diff(None, obj), str(effect)[:300].rstrip("."), "restart")
     return ObjectChange(kind, name, where, "create", diff(None, obj), _creates(obj), "none")
 
 

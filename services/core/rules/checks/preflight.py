@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
@@ -14,6 +15,7 @@ from services.core.rules.checks.admission import DryRunResult
 from services.core.rules.checks.quota import QuotaItem, shortages
 
 Object = Mapping[str, Any]
+ROUNDING = 1e-6  # fractions of a core do not add up exactly
 # Codes of findings caused by something missing from the cluster's inventory.
 BY_INVENTORY = frozenset(
     f"preflight.{name}"
@@ -221,8 +223,33 @@ def network_findings(needs: demands.Demands, inventory: Mapping[str, Any]) -> li
     return found
 
 
+def added_capacity(before: Sequence[Object], after: Sequence[Object], facts: Facts) -> list[Finding]:
+    """Return a finding if the nodes cannot take what a change adds, wherever its present pods run."""
+    old, new, nodes = demands.from_objects(before), demands.from_objects(after), _usable_nodes(facts)
+    added = {key: max(new.totals[key] - old.totals[key], 0) for key in ("cpu", "memory")}
+
+    def fits(key: str) -> bool:
+        free = [max(_free(node, key), 0) + ROUNDING for node in nodes]
+        # Pods of at least one size need as many gaps of that size. The present pods may leave some.
+        for size in {getattr(pod, key) for pod in new.pods} - {0}:
+            freed = sum(math.ceil(getattr(pod, key) / size) * pod.count for pod in old.pods)
+            needed = sum(pod.count for pod in new.pods if getattr(pod, key) >= size)
+            if needed > freed + sum(room // size for room in free):
+                return False
+        return added[key] <= sum(free)
+
+    if not nodes or all(map(fits, added)):
+        return []
+    left = {key: sum(max(_free(node, key), 0) for node in nodes) for key in added}
+    return [preflight_findings.capacity_exceeded(f"{_amounts(**added)} more", _amounts(**left), len(nodes))]
+
+
+def _usable_nodes(facts: Facts) -> list[Mapping[str, Any]]:
+    return [n for n in (facts.inventory or {}).get("nodes") or [] if n.get("ready") and not n.get("unschedulable")]
+
+
 def _capacity(needs: demands.Demands, facts: Facts) -> list[Finding]:
-    nodes = [n for n in (facts.inventory or {}).get("nodes") or [] if n.get("ready") and not n.get("unschedulable")]
+    nodes = _usable_nodes(facts)
     if not nodes or not needs.pods:
         return []
     free = [{k: _free(n, k) for k in ("cpu", "memory", "pods", "gpu")} for n in nodes]

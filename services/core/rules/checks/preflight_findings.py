@@ -289,6 +289,11 @@ def capacity_exceeded(requested: str, free: str, nodes: int) -> Finding:
     )  # fmt: skip
 
 
+def disruption(text: str) -> Finding:
+    """Return the finding of a change that its package declares as one of its `disruptions`."""
+    return Finding("warning", "preflight.disruption", "This change interrupts clients", text)
+
+
 def pod_too_large(pod: str, shortages: Sequence[str]) -> Finding:
     """Return the finding of a pod that fits on no node."""
     return Finding(

@@ -38,6 +38,24 @@ def test_a_workload_with_enough_capacity_has_no_findings():
     assert (found, verdict(found)) == ([], "fits")
 
 
+@pytest.mark.parametrize(
+    ("free", "before", "after", "fits"),
+    [
+        ([0, 0, 0], (3, 2), (3, 2), True),
+        ([0, 0, 0], (3, 2), (3, 1), True),
+        ([1, 1, 1], (3, 2), (3, 3), True),
+        ([1, 1, 0], (3, 2), (3, 3), False),
+        ([1, 2, 2], (1, 1), (3, 2), True),
+        ([1.5, 1.5, 1.5], (1, 2), (3, 2), False),
+        ([], (1, 1), (3, 2), True),
+    ],
+)
+def test_a_change_needs_room_only_for_what_it_adds(free, before, after, fits):
+    seen = facts(inventory=inventory(nodes=[node(used=(16 - room) * GIB) for room in free]))
+    old, new = ([workload(pods, memory=f"{size}Gi")] for pods, size in (before, after))
+    assert [one.code for one in preflight.added_capacity(old, new, seen)] == ([] if fits else ["preflight.no_room"])
+
+
 def affinity(*terms: list[str] | None) -> dict[str, Any]:
     other = {"key": "disk", "operator": "Exists"}
     rules = [{"key": "kubernetes.io/arch", "operator": "In", "values": term} if term else other for term in terms]
