@@ -26801,7 +26801,7 @@ components:
           type: array
           items:
             type: string
-          description: What does not follow the file, or not yet.
+          description: What it interrupts, and what does not follow the file.
       required:
       - action
       - changes

@@ -54,6 +54,7 @@ scaling:
 disruptions:
   - when: {path: filer.replicas, equals: 0}
     to: {path: filer.replicas, above: 0}
+    needsRoom: true
     text: "The objects move to the volume servers, with no way back. Requests fail until the new servers have started and have the metadata: some minutes, or hours for millions of objects."
 guards:
   - path: serverVersion

@@ -162,7 +162,7 @@ def _with_desired_state(step: PlannedStep, service: Service) -> PlannedStep:
     package = f"package: {service.package.reference} {service.version.version}"
     plan = [f"plan: {service.plan}"] if service.plan else []
     step.details = list(dict.fromkeys([package, *plan, f"namespace: {service.namespace}", *step.details]))
-    step.details += disruptions(service, service.version, merged_values(service))
+    step.details += [one["text"] for one in disruptions(service, service.version, merged_values(service))]
     hidden = sorted(path for path, text in (service.secrets or {}).items() if "{{" in str(text))
     step.details += [f"{path}: this masked value has a template, which the chart may run" for path in hidden]
     step.values = _yaml(redact.data(masked_values(service), service.secret_texts))

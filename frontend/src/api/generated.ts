@@ -9162,7 +9162,7 @@ export interface components {
             cluster: string;
             file: string;
             changes: components["schemas"]["PlannedChange"][];
-            /** @description What does not follow the file, or not yet. */
+            /** @description What it interrupts, and what does not follow the file. */
             notes: string[];
         };
         /** @enum {string} */

@@ -26,6 +26,7 @@
 {{- end -}}
 {{- end -}}
 {{- range .Values.settings.jvmOptions -}}
+{{- if regexMatch "^-XX:.Use(Serial|Parallel|G1|Z|Shenandoah)GC$" . }}{{ fail (printf "\n\nsettings.jvmOptions has %s, but the chart chooses the garbage collector.\n" .) }}{{ end -}}
 {{- if regexMatch "^-Xm[sx]" . }}{{ fail (printf "\n\nsettings.jvmOptions has %s. Set the heap size in settings.heap instead.\n" .) }}{{ end -}}
 {{- end -}}
 {{- $seen := dict .Values.auth.username true "node" true -}}

@@ -10,7 +10,7 @@ from anywhere.operations.models import FINAL, Operation
 from catalog.models import Version
 from catalog.rules.definition import is_application
 from catalog.rules.values import MASK, MASKED, find, holds, insert_secrets, on_defaults
-from services.core.models import Revision, Service, Verdict
+from services.core.models import Revision, Service, Stack, Verdict
 from services.core.rules.apply import server
 from services.core.rules.values import found_secrets
 
@@ -57,9 +57,16 @@ def applied_values(service: Service) -> dict[str, Any]:
     if last:
         since = since.filter(created_at__gt=(last.operation or last).created_at)
     rows = list(since.values_list("state", "memory__checked"))
-    if not rows or any(state not in FINAL or checked for state, checked in rows):
+    may_be_applied = any(state not in FINAL or checked for state, checked in rows)
+    if may_be_applied or not (rows or (last and _was_not_reached(service))):
         return merged_values(service)
     return merged(last.version, last.plan, last.values) if last else {}
+
+
+def _was_not_reached(service: Service) -> bool:
+    """Return whether the change of a stack has ended before the turn of this member."""
+    is_behind = service.stack_id is not None and service.generation > service.applied_generation
+    return is_behind and Stack.objects.filter(services=service, operation__state__in=FINAL).exists()
 
 
 def last_working_values(service: Service) -> dict[str, Any]:
@@ -68,11 +75,11 @@ def last_working_values(service: Service) -> dict[str, Any]:
     return merged(last.version, last.plan, last.values) if last else {}
 
 
-def disruptions(service: Service, version: Version, after: Mapping[str, Any]) -> list[str]:
-    """Return how a change to these merged values interrupts the service's clients, in the package's words."""
+def disruptions(service: Service, version: Version, after: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+    """Return the package's `disruptions` that a change from the newest revision to these merged values causes."""
     possible = [one for one in version.definition.get("disruptions", ()) if holds({"when": one["to"]}, after)]
-    before = last_running_values(service) if possible else {}
-    return [one["text"] for one in possible if before and holds(one, before)]
+    last = service.revisions.select_related("version").order_by("-number").first() if possible else None
+    return [one for one in possible if last and holds(one, merged(last.version, last.plan, last.values))]
 
 
 def last_running_values(service: Service) -> dict[str, Any]:

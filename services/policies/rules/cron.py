@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
-from itertools import islice, pairwise
+from functools import lru_cache
+from itertools import islice, pairwise, takewhile
 from zoneinfo import ZoneInfo
 
 from cronsim import CronSim, CronSimError
@@ -34,9 +35,11 @@ def next_runs(expression: str, zone: str, after: datetime, count: int) -> list[d
     return list(islice((run for run in runs if run > after), count))
 
 
+@lru_cache(maxsize=256)
 def longest_interval(expression: str) -> timedelta:
-    """Return the longest time between two runs, as far as the first ones of a year show it."""
-    runs = next_runs(expression, "UTC", datetime(2001, 1, 1, tzinfo=UTC), RUNS_CHECKED)
+    """Return the longest time between two days on which it runs."""
+    daily = " ".join(["0", "0", *expression.split()[2:]])
+    runs = takewhile(lambda day: day.year < 4, CronSim(daily, datetime.min))  # any three years
     return max((later - earlier for earlier, later in pairwise(runs)), default=timedelta.max)
 
 

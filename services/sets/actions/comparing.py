@@ -39,19 +39,24 @@ def compare(target: SetTarget, row: Installed, version: Version) -> tuple[dict[s
         values = overlay([base[member], spec.values]) if member else spec.values
         values = _with_portal_values(service, spec, chart, plan, values)
         body = {"version": chart, "plan": plan, "values": values, "secrets": spec.secrets}
-        if _is_identical(service, spec, body):
-            continue
-        body, own_notes = one_way.with_kept(service, body)
-        with errors_at(path_in(member, "values")):
-            if found := _changes(service, spec, body):
-                bodies[member] = body
-                changes += in_document(member, found)
-                after = effective_values.merged(body["version"], plan, body["values"])
-                own_notes += effective_values.disruptions(service, body["version"], after)
+        own_notes: list[str] = []
+        if not _is_identical(service, spec, body):
+            body, own_notes = one_way.with_kept(service, body)
+            with errors_at(path_in(member, "values")):
+                if found := _changes(service, spec, body):
+                    bodies[member] = body
+                    changes += in_document(member, found)
+        if member in bodies or service.generation > service.applied_generation:
+            own_notes += _disruptions(service, body)
         notes += [f"{service.name}: {note}" if member else note for note in own_notes]
     if isinstance(row, Service) and row.hook_seconds != target.hook_seconds:
         changes.append(change("hookSeconds", row.hook_seconds, target.hook_seconds))
     return bodies, changes, notes
+
+
+def _disruptions(service: Service, body: Mapping[str, Any]) -> list[str]:
+    after = effective_values.merged(body["version"], body["plan"], body["values"])
+    return [one["text"] for one in effective_values.disruptions(service, body["version"], after)]
 
 
 def _changes(service: Service, spec: ServiceSpec, body: Mapping[str, Any]) -> Changes:

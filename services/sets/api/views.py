@@ -56,7 +56,9 @@ class PlannedTargetOut(Out):
     cluster = serializers.CharField(source="target.cluster")
     file = serializers.CharField(source="target.file", allow_blank=True)
     changes = PlannedChangeOut(many=True)
-    notes = serializers.ListField(child=serializers.CharField(), help_text="What does not follow the file, or not yet.")
+    notes = serializers.ListField(
+        child=serializers.CharField(), help_text="What it interrupts, and what does not follow the file."
+    )
 
 
 class SetPlanOut(Out):

@@ -330,7 +330,8 @@ class Suite(Trial):
         return ""
 
     def _upgrade(self, step: str) -> str:
-        return self._change_another(step, "-old", Version.objects.get(pk=self.previous), "", {"version": self.chart})
+        change = {"version": self.chart, "values": self.values, "merge": True}
+        return self._change_another(step, "-old", Version.objects.get(pk=self.previous), "", change)
 
     def _grow(self, step: str) -> str:
         smallest = self.chart.plans[0]["name"]

@@ -23,6 +23,7 @@ refused:
   - {case: an unknown mechanism, values: {auth: {mechanism: GSSAPI}}, words: "must be one of"}
   - {case: a cluster id of the wrong length, values: {clusterId: abc}, words: /clusterId}
   - {case: a heap as a JVM option, values: {settings: {jvmOptions: [-Xmx8g]}}, words: settings.heap}
+  - {case: a collector as a JVM option, values: {settings: {jvmOptions: ["-XX:+UseZGC"]}}, words: garbage collector}
   - {case: a heap without a unit, values: {settings: {heap: '512'}}, words: /settings/heap}
   - {case: two JVM options as one, values: {settings: {jvmOptions: ["-Da=1 -Db=2"]}}, words: /settings/jvmOptions/0}
   - {case: a setting of the chart, values: {settings: {extra: {node.id: 7}}}, words: settings.extra must not contain node.id}

@@ -87,7 +87,7 @@ def test_it_runs_once_each_sunday(ring):
 
 @pytest.mark.parametrize(
     ("spec", "warns"),
-    [({}, False), ({"cron": "0 1 * * 3"}, False), ({"cron": "0 1 1 * *"}, True), ({"enabled": False}, True)],
+    [({}, False), ({"cron": "0 1 * * 3"}, False), ({"cron": "0 3 * 1 *"}, True), ({"enabled": False}, True)],
 )
 def test_a_rarer_schedule_names_the_risk(ring, spec, warns):
     assert ("Deleted rows" in upkeep.Upkeep().describe(ring.rows, upkeep.default_spec("repair") | spec)) == warns

@@ -11,6 +11,7 @@ import yaml
 
 from anywhere.accounts.models import AuditEntry
 from anywhere.clusters.models import Cluster
+from anywhere.helm.errors import InvalidChart
 from anywhere.kubernetes.errors import Invalid
 from anywhere.lib.inheritance import Occasion
 from anywhere.operations.models import Operation
@@ -284,6 +285,23 @@ def test_a_member_keeps_a_plan_of_its_own_through_an_export(git):
     git.apply(text.replace("name: x\n", "name: copy\n"))
     assert [service(name).plan for name in ("x-first", "copy-first", "copy-second")] == ["large", "large", "small"]
     assert "members.first.plan" in git.send(text.replace("large", "huge"))["detail"]
+
+
+@pytest.mark.usefixtures("pair")
+def test_a_change_that_never_reached_a_member_can_be_taken_back(git):
+    def stack(*lines):
+        return document("x", *lines, kind="Stack", package="pair")
+
+    def refuse(request):
+        raise InvalidChart("It does not render.")
+
+    git.apply(stack())
+    git.world.cell.render = refuse
+    git.apply(stack("members: {first: {values: {note: a}}, second: {values: {size: 9Gi}}}"), ends="failed")
+    git.world.cell.render = render
+    assert service("x-second").values["size"] == "9Gi"
+    git.apply(stack())
+    assert "size" not in service("x-second").values
 
 
 def test_the_schema_for_editors_accepts_the_example_and_knows_bundled_values(client, settings):

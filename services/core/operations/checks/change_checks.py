@@ -26,15 +26,15 @@ def findings(
 ) -> list[Finding]:
     """Return the findings for changing to `objects`; without the applied ones, `before`, only those of a disruption.
 
-    A lack of capacity refuses a disruption, which would last until there is room. Other changes can wait for a node.
+    A lack of capacity refuses only a disruption with `needsRoom`. Other changes can wait for an autoscaler's node.
     """
-    texts = effective_values.disruptions(service, wanted.version, wanted.merged)
+    disruptions = effective_values.disruptions(service, wanted.version, wanted.merged)
     if before is None:
-        if not texts:
+        if not disruptions:
             return []
         before = applied_objects(gateways, service.name, service.namespace)
     cluster, rule = service.cluster, partial(preflight.added_capacity, before, objects)
     lacking = fresh_inventory.assess(cluster, gateways.kubernetes, preflight.Facts(cluster.inventory), rule)
-    if not texts:
-        return [replace(finding, level="warning") for finding in lacking]
-    return [*lacking, *map(preflight_findings.disruption, texts)]
+    if not any(one.get("needsRoom") for one in disruptions):
+        lacking = [replace(finding, level="warning") for finding in lacking]
+    return [*lacking, *(preflight_findings.disruption(one["text"]) for one in disruptions)]

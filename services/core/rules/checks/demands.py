@@ -61,6 +61,12 @@ def mounted_secrets(objects: Sequence[Object]) -> set[str]:
     return {str(secret["secretName"]) for secret in secrets if secret.get("secretName") and not secret.get("optional")}
 
 
+def has_own_tolerations(objects: Sequence[Object]) -> bool:
+    """Return whether a pod tolerates a taint other than those for a node's conditions."""
+    tolerations = (one for obj in objects for one in mappings_at(kinds.pod_spec(obj) or {}, "tolerations"))
+    return any(not str(one.get("key")).startswith("node.kubernetes.io/") for one in tolerations)
+
+
 def without_volumes(objects: Sequence[Object]) -> list[str]:
     """Return the names of the workloads that may lose data when a pod is replaced.
 

@@ -225,27 +225,28 @@ def network_findings(needs: demands.Demands, inventory: Mapping[str, Any]) -> li
 
 def added_capacity(before: Sequence[Object], after: Sequence[Object], facts: Facts) -> list[Finding]:
     """Return a finding if the nodes cannot take what a change adds, wherever its present pods run."""
-    old, new, nodes = demands.from_objects(before), demands.from_objects(after), _usable_nodes(facts)
+    old, new = demands.from_objects(before), demands.from_objects(after)
+    nodes = _usable_nodes(facts, with_tainted=demands.has_own_tolerations(after))
     added = {key: max(new.totals[key] - old.totals[key], 0) for key in ("cpu", "memory")}
+    free = [{key: max(_free(node, key), 0) + ROUNDING for key in added} for node in nodes]
+    left = {key: sum(node[key] for node in free) for key in added}
 
-    def fits(key: str) -> bool:
-        free = [max(_free(node, key), 0) + ROUNDING for node in nodes]
-        # Pods of at least one size need as many gaps of that size. The present pods may leave some.
-        for size in {getattr(pod, key) for pod in new.pods} - {0}:
-            freed = sum(math.ceil(getattr(pod, key) / size) * pod.count for pod in old.pods)
-            needed = sum(pod.count for pod in new.pods if getattr(pod, key) >= size)
-            if needed > freed + sum(room // size for room in free):
-                return False
-        return added[key] <= sum(free)
+    def has_gaps(pod: demands.PodDemand) -> bool:
+        """Return whether the pods of at least this size have as many gaps, with those that the present pods leave."""
+        size = {key: getattr(pod, key) for key in added if getattr(pod, key)}
+        needed = sum(one.count for one in new.pods if one.cpu >= pod.cpu and one.memory >= pod.memory)
+        freed = sum(one.count * max(math.ceil(getattr(one, key) / size[key]) for key in size) for one in old.pods)
+        return bool(needed <= freed + sum(min(node[key] // size[key] for key in size) for node in free))
 
-    if not nodes or all(map(fits, added)):
+    sized = (pod for pod in new.pods if pod.cpu or pod.memory)
+    if not nodes or (all(added[key] <= left[key] for key in added) and all(map(has_gaps, sized))):
         return []
-    left = {key: sum(max(_free(node, key), 0) for node in nodes) for key in added}
     return [preflight_findings.capacity_exceeded(f"{_amounts(**added)} more", _amounts(**left), len(nodes))]
 
 
-def _usable_nodes(facts: Facts) -> list[Mapping[str, Any]]:
-    return [n for n in (facts.inventory or {}).get("nodes") or [] if n.get("ready") and not n.get("unschedulable")]
+def _usable_nodes(facts: Facts, with_tainted: bool = False) -> list[Mapping[str, Any]]:
+    nodes = (facts.inventory or {}).get("nodes") or []
+    return [node for node in nodes if node.get("ready") and (with_tainted or not node.get("unschedulable"))]
 
 
 def _capacity(needs: demands.Demands, facts: Facts) -> list[Finding]:

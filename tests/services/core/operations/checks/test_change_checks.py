@@ -21,7 +21,7 @@ def service(world, monkeypatch):
 
     world.cell.render = with_requests
     monkeypatch.setattr("anywhere.clusters.operations.inventory.read", lambda *_: inventory())
-    declare_disruption(world)
+    declare_disruption(world, needsRoom=True)
     return world.installed()
 
 
@@ -36,6 +36,11 @@ def test_a_disruption_without_room_changes_nothing_and_can_be_taken_back(world, 
     assert finish(world.change(service, values={"replicas": 4})).error["code"] == NO_ROOM
     assert len(world.cell.applied) == 1
     assert finish(world.change(service, values={"replicas": 1})).state == "succeeded"
+
+
+def test_a_disruption_that_can_wait_for_a_node_only_warns(world, service):
+    declare_disruption(world)
+    assert planned(world, service, 4) == [[], [NO_ROOM, DISRUPTION]]
 
 
 def test_after_the_disruption_a_lack_of_room_only_warns(world, service):

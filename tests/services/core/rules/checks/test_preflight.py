@@ -56,6 +56,13 @@ def test_a_change_needs_room_only_for_what_it_adds(free, before, after, fits):
     assert [one.code for one in preflight.added_capacity(old, new, seen)] == ([] if fits else ["preflight.no_room"])
 
 
+@pytest.mark.parametrize(("taint", "fits"), [("node.kubernetes.io/unreachable", False), ("dedicated", True)])
+def test_added_pods_need_cores_and_memory_on_one_node_that_they_tolerate(taint, fits):
+    seen = facts(inventory=inventory(nodes=[node(cpu=0), node(memory=0), node(unschedulable=True)]))
+    after = workload(3, pod={"tolerations": [{"key": taint}]})
+    assert (preflight.added_capacity([workload()], [after], seen) == []) == fits
+
+
 def affinity(*terms: list[str] | None) -> dict[str, Any]:
     other = {"key": "disk", "operator": "Exists"}
     rules = [{"key": "kubernetes.io/arch", "operator": "In", "values": term} if term else other for term in terms]
