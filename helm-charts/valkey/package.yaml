@@ -181,19 +181,7 @@ drill:
 conformance:
   plan: standard
   values: {resources: {cpu: 30m, memory: 128Mi}, proxy: {resources: {cpu: 20m, memory: 64Mi}}, persistence: {size: 1Gi}}
-  ledger:
-    # A write counts once a replica has it too, in a plan that has replicas.
-    write: |
-      REDISCLI_AUTH=$(cat /binding/password)
-      export REDISCLI_AUTH
-      [ -e /binding/sentinel.nodes ] && least=1 || least=0
-      answer=$(printf 'SADD ledger %s\nWAIT %s 2000\n' "$FIRST" $least |
-        valkey-cli -t 2 -h "$(cat /binding/host)" --user "$(cat /binding/username)" --no-auth-warning | tr '\n' ' ')
-      case $answer in "1 "[$least-9]" ") echo "$FIRST" ;; *) echo "$answer" >&2; exit 1 ;; esac
-    read: |
-      REDISCLI_AUTH=$(cat /binding/password)
-      export REDISCLI_AUTH
-      valkey-cli -e -h "$(cat /binding/host)" --user "$(cat /binding/username)" --no-auth-warning SMEMBERS ledger
+  ledger: {script: ledger.sh, write: sh -c "$SCRIPT" ledger write, read: sh -c "$SCRIPT" ledger read}
 import:
   - when: {path: cluster.enabled, equals: false}
     schemes: [redis, rediss, valkey, valkeys]

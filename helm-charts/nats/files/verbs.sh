@@ -118,6 +118,8 @@ import_streams() {
   done
 }
 
+use_tls() { [ ! -e /binding/ca.crt ] || export NATS_URL="tls${NATS_URL#nats}" NATS_CA=/binding/ca.crt; }
+
 # A message is a sum, since the client counts from 1. With more than 20 it draws a bar in place of the acknowledgements.
 write_ledger() {
   export NATS_TIMEOUT=2s
@@ -149,8 +151,8 @@ case $* in
   export) export_streams ;;
   import) import_streams ;;
   count) tar -xOf - ./messages ;;
-  write) write_ledger ;;
-  read) read_ledger ;;
+  write) use_tls; write_ledger ;;
+  read) use_tls; read_ledger ;;
   leader) api STREAM.INFO.anywhere-ledger | jq -er .cluster.leader ;;
   "report streams")
     api STREAM.LIST | jq -r '.streams[]? | select(.config.name != "anywhere-probe") |

@@ -9,6 +9,7 @@ import json
 import os
 import re
 import socket
+import ssl
 import struct
 import sys
 import time
@@ -20,6 +21,7 @@ from pathlib import Path
 from typing import Any
 
 PROBE, LEDGER = "anywhere.probe", "anywhere.ledger"
+TLS_PORT = 5671
 DECLARED = "anywhere"  # the tag of the users that `declare` owns
 # For each level: its tags, and what it may configure, write and read.
 ACCESS = {
@@ -57,13 +59,17 @@ def long(data: bytes) -> bytes:
 class QuorumQueue:
     """A connection to one quorum queue, with publisher confirms. The queue is declared if it is missing."""
 
-    def __init__(self, name: str, seconds: int) -> None:
+    def __init__(self, name: str, seconds: int, *, prefers_tls: bool = False) -> None:
         # Resolved once, so that a rotation cannot change the password between two reads.
         binding = Path("/binding/host").resolve().parent
         host, port, user, password = ((binding / key).read_text() for key in ("host", "port", "username", "password"))
         self.name = name
-        self.socket = socket.create_connection((host, int(port)), timeout=2)
+        uses_tls = prefers_tls and (binding / "ca.crt").exists()
+        self.socket = socket.create_connection((host, TLS_PORT if uses_tls else int(port)), timeout=2)
         self.socket.settimeout(seconds)
+        if uses_tls:
+            context = ssl.create_default_context(cafile=binding / "ca.crt")
+            self.socket = context.wrap_socket(self.socket, server_hostname=host)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self.stream = self.socket.makefile("rb")
         self.socket.sendall(b"AMQP\0\0\x09\x01")
@@ -146,7 +152,7 @@ def probe() -> None:
 
 def write() -> None:
     """Publish numbers, and print each once it is confirmed."""
-    queue, first = QuorumQueue(LEDGER, seconds=4), int(os.environ["FIRST"])
+    queue, first = QuorumQueue(LEDGER, seconds=4, prefers_tls=True), int(os.environ["FIRST"])
     for number in itertools.count(first):
         queue.publish(str(number))
         print(number, flush=True)
@@ -155,7 +161,7 @@ def write() -> None:
 
 def read() -> None:
     """Print the numbers up to a mark that is published first, and leave them in the queue."""
-    queue, mark = QuorumQueue(LEDGER, seconds=30), f"mark {uuid.uuid4()}"
+    queue, mark = QuorumQueue(LEDGER, seconds=30, prefers_tls=True), f"mark {uuid.uuid4()}"
     queue.publish(mark)
     for tag, text in queue.deliveries():
         if text == mark:
