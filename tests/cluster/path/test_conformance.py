@@ -32,6 +32,7 @@ CHARTS = ROOT / "helm-charts"
 AREAS = {
     "cassandra": "cassandra-conformance",
     "kafka": "kafka-conformance",
+    "mariadb": "mariadb-conformance",
     "object-store": "object-store",
     "postgresql": "postgresql",
     "valkey": "valkey",
@@ -123,6 +124,7 @@ def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, store, power, ind
     assert json.loads((folder / "conformance.json").read_text())["checks"] == list(checks.values())
 
 
+@pytest.mark.release("mariadb-conformance")
 @pytest.mark.parametrize(
     ("name", "flaw", "failing"),
     [("unreplicated", {"replicas": 3}, "install"), ("forgetful", {"export": "echo"}, "restore")],
