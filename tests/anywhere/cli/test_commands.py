@@ -105,7 +105,7 @@ def test_kafka_scales_out_and_not_in(aw: CommandLine):
     assert error["code"] == "service.cannot_scale"
     aw.json("services", "scale", "log", "3", "--wait")
     assert aw.json("services", "show", "log")["desired"]["replicas"] == {"server": 3}
-    assert [one["name"] for one in aw.json("services", "run", "log")] == ["rebalance"]
+    assert [one["name"] for one in aw.json("services", "run", "log")] == ["rebalance", "replicate", "finalize-upgrade"]
     ran = aw.json("services", "run", "log", "rebalance", "--wait")
     assert (ran["kind"], ran["state"]) == ("procedure", "succeeded")
     aw.run("services", "run", "log", "backup", code=3)
