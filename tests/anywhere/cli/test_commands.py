@@ -116,6 +116,16 @@ def test_kafka_scales_out_and_not_in(aw: CommandLine):
     aw.run("services", "uninstall", "log", "--wait")
 
 
+def test_cassandra_grows_by_two_servers_although_its_chart_takes_one_at_a_time(aw: CommandLine):
+    small = ("--plan", "small", "--set", "resources.cpu=100m")
+    aw.json("install", "cassandra", "rows", "--cluster", "try", *small, "--wait")
+    assert aw.json("services", "change", "rows", "--set", "replicas=3", "--dry-run")["refusals"] == []
+    grown = aw.json("services", "scale", "rows", "3", "--wait")
+    assert [step["title"] for step in grown["steps"]].count("Replicate the keyspaces to the new server") == 2
+    assert [node["name"] for node in aw.json("services", "nodes", "rows")] == ["rows-0", "rows-1", "rows-2"]
+    aw.run("services", "uninstall", "rows", "--wait")
+
+
 def test_a_failed_install_says_why_and_exits_with_1(aw: CommandLine):
     arguments = ("install", "valkey", "broken", "--cluster", "try", "--set", "image.tag=missing", "--wait")
     operation = aw.json(*arguments, code=1)

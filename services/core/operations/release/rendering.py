@@ -20,12 +20,15 @@ from anywhere.helm.render import uses_lookup
 from anywhere.kubernetes.errors import Forbidden
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from catalog.references import PORTAL
-from catalog.rules.values import put
+from catalog.rules.values import find, put
 from services.core.operations import failures
+from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release import binding_copies
 from services.core.operations.release.desired_release import DesiredRelease
 from services.core.rules.apply import changes
+from services.core.rules.apply.upgrades import with_values
 from services.core.rules.checks import admission
+from services.core.rules.procedures.rounds import workload_of
 from services.core.rules.values import conditions
 
 _NONDETERMINISTIC = re.compile(  # matches in a template, or a subchart that is packed as its own archive
@@ -92,7 +95,7 @@ def render(
 
     A chart may refuse what `lookup` finds. Then the objects are rendered offline, so that all else can be checked too.
     A refusal is ignored if volumes are not yet expanded or a binding from another namespace is not yet copied: the
-    portal does both before it applies.
+    portal does both before it applies. Where pods are added one at a time, the chart is asked about the first of them.
     """
     request = _with_scaling_confirmed(wanted).request()
     if is_new:
@@ -109,7 +112,17 @@ def render(
             raise refusal from None  # without the cluster it may fail earlier, at a `lookup` that succeeds there
         is_met = upgrade and _expands_volumes(gateways.kubernetes, objects, wanted.namespace)
         is_met = is_met or binding_copies.explains_refusal(cluster, gateways, wanted, refusal.detail)
-        return RenderedRelease(objects, None if is_met else refusal)
+        if is_met:
+            return RenderedRelease(objects)
+        if not upgrade or not (sizes := _sizes_of_first_round(gateways.kubernetes, wanted)):
+            return RenderedRelease(objects, refusal)
+    try:
+        _online(gateways, replace(request, values=with_values(request.values, sizes)), upgrade=True, crds=False)
+    except failures.LookupForbidden:
+        raise
+    except InvalidChart as refusal:
+        return RenderedRelease(objects, refusal)
+    return RenderedRelease(objects)
 
 
 def render_with_permissions(
@@ -147,6 +160,19 @@ def _with_scaling_confirmed(wanted: DesiredRelease) -> DesiredRelease:
         if entry.get("confirm"):
             values = put(values, entry["confirm"], True)
     return replace(wanted, values=dict(values))
+
+
+def _sizes_of_first_round(kubernetes: KubernetesGateway, wanted: DesiredRelease) -> dict[str, int]:
+    """Return the next replica count, by its path, of each workload that grows in several rounds."""
+    definition, sizes = wanted.version.definition, {}
+    for entry in conditions.scaling(definition, wanted.merged):
+        goal = find(wanted.merged, entry["path"])
+        if entry.get("oneAtATime") and entry.get("out") == "guided" and isinstance(goal, int):
+            target = CommandTarget(kubernetes, wanted.namespace, workload_of(entry, definition, wanted.release))
+            with suppress(Forbidden):
+                if (now := target.replicas()) is not None and now + 1 < goal:
+                    sizes[entry["path"]] = now + 1
+    return sizes
 
 
 def _expands_volumes(kubernetes: KubernetesGateway, objects: Sequence[Object], namespace: str) -> bool:

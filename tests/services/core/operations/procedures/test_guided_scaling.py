@@ -7,6 +7,7 @@ from dataclasses import replace
 import pytest
 
 from anywhere.clusters.connection import access_of
+from anywhere.helm.errors import InvalidChart
 from anywhere.kubernetes.errors import GatewayError, Unreachable
 from anywhere.operations import actions as operations
 from anywhere.operations.models import Operation, OperationEvent
@@ -118,6 +119,25 @@ def test_pods_join_one_by_one_each_followed_by_its_commands(ring):
         "ring-0: spread 2", "ring-0: clean ring-0", "ring-0: spread 3", "ring-0: clean ring-0", "ring-1: clean ring-1",
     ]  # fmt: skip
     assert {state for title, state in titles(operation) if title != probe_step.STEP[1]} == {"done"}
+
+
+@pytest.mark.parametrize(
+    ("option", "most", "refused", "sizes"),
+    [("oneAtATime: true", 2, [], [2, 3]), ("oneAtATime: true", 1, ["Not 2."], []), ("", 2, ["Not 3."], [])],
+)
+def test_a_chart_is_asked_about_the_size_of_the_first_round(world, monkeypatch, option, most, refused, sizes):
+    def with_lookup(helm, request, *arguments, server=False, **options):
+        if server and request.values["replicas"] > most:
+            raise InvalidChart(f"Not {request.values['replicas']}.")
+        return template(helm, request, *arguments, **options)
+
+    world.version = publish_ring(world, option)
+    service, template = installed(world, 1), fakes.FakeHelm.template
+    monkeypatch.setattr(fakes.FakeHelm, "template", with_lookup)
+    preview = finish(service_requests.request_plan(service, world.owner, {"values": {"replicas": 3}})).result
+    assert [one["detail"] for one in preview["refusals"]] == refused
+    assert work(scale(world, service, 3)) == ("failed" if refused else "succeeded")
+    assert [size for size, _ in applied(world)] == sizes
 
 
 def test_a_change_of_something_else_runs_no_command(ring):
