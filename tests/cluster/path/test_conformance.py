@@ -11,6 +11,7 @@ import json
 import os
 import shutil
 import subprocess
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -83,7 +84,8 @@ def run_suite(aw, kubectl, package, *options):
     assert ended.get("result"), ended
     print(ended["result"]["report"])
     print(*(f"{step['started_at']} {step['title']}" for step in ended["steps"]), sep="\n")
-    aw.wait_for(lambda: not kubectl("-n", NAMESPACE, "get", "pods,pvc,jobs,secrets", "-o", "name"), 90, "removal")
+    left = partial(kubectl, "-n", NAMESPACE, "get", "pods,pvc,jobs,secrets", "-o", "name")
+    aw.wait_for(lambda: not left(), 90, f"the removal of {left().split()}")
     return ended, {check["name"]: check for check in ended["result"]["conformance"][0]["checks"]}
 
 

@@ -124,11 +124,11 @@ def _belongs_to_release(claim: Object, name: str, own: set[str], manifest: Seque
     return (
         meta["name"] in own
         or any(reference.get("uid") in owners for reference in meta.get("ownerReferences") or [])
-        or any(_has_ordinal(meta["name"], prefix) for prefix in _claim_name_prefixes(manifest))
+        or any(has_ordinal(meta["name"], prefix) for prefix in claim_name_prefixes(manifest))
     )
 
 
-def _claim_name_prefixes(manifest: Iterable[Object]) -> list[str]:
+def claim_name_prefixes(manifest: Iterable[Object]) -> list[str]:
     """Return the claim name prefixes of a manifest's StatefulSets; the claims need not be mounted at the moment."""
     return [
         f"{template['metadata']['name']}-{obj['metadata']['name']}-"
@@ -138,7 +138,7 @@ def _claim_name_prefixes(manifest: Iterable[Object]) -> list[str]:
     ]
 
 
-def _has_ordinal(name: str, prefix: str) -> bool:
+def has_ordinal(name: str, prefix: str) -> bool:
     """Return whether only a pod ordinal follows the prefix: the claims of "db-2" also start with the prefix of "db"."""
     return name.startswith(prefix) and name.removeprefix(prefix).isdigit()
 

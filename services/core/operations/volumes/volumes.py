@@ -29,7 +29,9 @@ from services.core.operations.release.uninstall_scope import (
     ABSENT,
     RELEASE_NAME_ANNOTATION,
     ReleaseObject,
+    claim_name_prefixes,
     claim_summary,
+    has_ordinal,
 )
 from services.core.selectors.kept_volumes import registration_for
 
@@ -71,7 +73,8 @@ def remove(service: Service, names: Collection[str]) -> None:
 
 def remove_reused(service: Service, rendered: Sequence[Object]) -> None:
     """Remove the rows of kept volumes that the service uses again."""
-    service.volumes.filter(name__in=_claim_names(rendered)).delete()
+    kept = service.volumes.values_list("name", flat=True)
+    service.volumes.filter(name__in=[name for name in kept if any(_uses(obj, name) for obj in rendered)]).delete()
 
 
 def _claim_names(rendered: Sequence[Object]) -> set[str]:
@@ -124,15 +127,29 @@ def refuse_deletion(service: Service, volume: str, user: str) -> NoReturn:
     raise failures.volume_in_use(volume, user)
 
 
+def mark_claims_of_dropped_sets(
+    gateways: Gateways, service: Service, before: Sequence[Object], rendered: Sequence[Object]
+) -> None:
+    """Mark the claims of StatefulSets that the next revision lacks as the release's: no manifest leads to them then."""
+    if not (prefixes := {*claim_name_prefixes(before)} - {*claim_name_prefixes(rendered)}):
+        return
+    label, _, manager = MANAGED_BY_HELM.partition("=")
+    marks = {"labels": {label: manager}, "annotations": {RELEASE_NAME_ANNOTATION: service.name}}
+    for claim in gateways.kubernetes.list(CLAIMS, service.namespace):
+        meta = claim["metadata"]
+        has_owner = meta.get("ownerReferences") or RELEASE_NAME_ANNOTATION in mapping_at(meta, "annotations")
+        if not has_owner and any(has_ordinal(meta["name"], prefix) for prefix in prefixes):
+            gateways.kubernetes.patch(Ref.of(claim, service.namespace), {"metadata": marks})
+
+
 def retain_dropped_claims(gateways: Gateways, service: Service, rendered: Sequence[Object]) -> list[ReleaseObject]:
     """Return the claims that the next revision of a release does not use, after making sure that Helm keeps them."""
     own = {obj["metadata"]["name"] for obj in rendered if obj.get("kind") == CLAIM}
-    wanted = _claim_names(rendered)
     dropped = []
     for claim in gateways.kubernetes.list(CLAIMS, service.namespace, label_selector=MANAGED_BY_HELM):
         annotations = claim["metadata"].get("annotations") or {}
         if annotations.get(RELEASE_NAME_ANNOTATION) == service.name and claim["metadata"]["name"] not in own:
-            if claim["metadata"]["name"] not in wanted:
+            if not any(_uses(obj, claim["metadata"]["name"]) for obj in rendered):
                 dropped.append(claim_summary(claim))
             if not is_kept(claim):
                 patch = {"metadata": {"annotations": {RESOURCE_POLICY: "keep"}}}

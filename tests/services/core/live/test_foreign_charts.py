@@ -38,6 +38,20 @@ spec:
 NEWER_GADGETS = GADGETS + "    - {name: v2, served: true, storage: false, schema: {openAPIV3Schema: {type: object}}}\n"
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 READ_DEFINITIONS = {"apiGroups": ["apiextensions.k8s.io"], "resources": ["customresourcedefinitions"], "verbs": ["get"]}
+SERVERS = """\
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: db}
+spec:
+  replicas: 1
+  serviceName: db
+  selector: {matchLabels: {app: db}}
+  template:
+    metadata: {labels: {app: db}}
+    spec: {containers: [{name: db, image: "db:1", volumeMounts: [{name: data, mountPath: /data}]}]}
+  volumeClaimTemplates:
+    - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+"""
 ACCOUNT = 'lookup "v1" "ServiceAccount" "default" "portal"'
 
 
@@ -117,6 +131,20 @@ def test_a_chart_that_needs_the_result_of_a_lookup_is_installed_and_upgraded(ser
     assert practice.get("/api/v1/namespaces/app/configmaps/found")["data"] == {"value": cluster_id}
     upgrade = finish(request_upgrade(installed, publish(files, "1.1.0")))
     assert upgrade.state == "succeeded", upgrade.error["detail"]
+
+
+def test_the_volume_of_a_dropped_stateful_set_is_listed_and_deleted_with_the_data(service, practice, publish):
+    claims, with_set = "/api/v1/namespaces/app/persistentvolumeclaims", {"templates/set.yaml": SERVERS}
+    installed, operation = request_install(service, publish(with_set))
+    assert finish(operation).state == "succeeded", operation.error
+    spec = yaml.safe_load(SERVERS)["spec"]["volumeClaimTemplates"][0]["spec"]
+    practice.make(claims, {"metadata": {"name": "data-db-2-0"}, "spec": spec})  # of another StatefulSet
+    for minor, (files, kept) in enumerate([({}, ["data-db-0"]), (with_set, []), ({}, ["data-db-0"])], start=1):
+        assert finish(request_upgrade(installed, publish(files, f"1.{minor}.0"))).state == "succeeded"
+        assert [volume.name for volume in installed.volumes.all()] == kept
+    removal = service_requests.request_uninstall(installed, installed.requested_by, confirm="app", delete_data=True)
+    assert finish(removal).result["data_deleted"]
+    assert [claim["metadata"]["name"] for claim in practice.get(claims)["items"]] == ["data-db-2-0"]
 
 
 def test_preflight_names_a_kubernetes_that_the_chart_does_not_allow(service, publish):
