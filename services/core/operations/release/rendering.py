@@ -19,10 +19,10 @@ from anywhere.helm.gateway import ReleaseRequest
 from anywhere.helm.render import uses_lookup
 from anywhere.kubernetes.errors import Forbidden
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
+from anywhere.kubernetes.kinds import ROLLED_OUT, pod_count
 from catalog.references import PORTAL
 from catalog.rules.values import find, put
 from services.core.operations import failures
-from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release import binding_copies
 from services.core.operations.release.desired_release import DesiredRelease
 from services.core.rules.apply import changes
@@ -168,10 +168,11 @@ def _sizes_of_first_round(kubernetes: KubernetesGateway, wanted: DesiredRelease)
     for entry in conditions.scaling(definition, wanted.merged):
         goal = find(wanted.merged, entry["path"])
         if entry.get("oneAtATime") and entry.get("out") == "guided" and isinstance(goal, int):
-            target = CommandTarget(kubernetes, wanted.namespace, workload_of(entry, definition, wanted.release))
+            name = workload_of(entry, definition, wanted.release)
+            found = (kubernetes.find(Ref.named(kind, name, wanted.namespace)) for kind in ROLLED_OUT)
             with suppress(Forbidden):
-                if (now := target.replicas()) is not None and now + 1 < goal:
-                    sizes[entry["path"]] = now + 1
+                if (live := next(filter(None, found), None)) and pod_count(live) + 1 < goal:
+                    sizes[entry["path"]] = pod_count(live) + 1
     return sizes
 
 
