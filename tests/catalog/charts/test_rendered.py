@@ -17,7 +17,7 @@ from catalog.models import Version
 from catalog.publishing.actions import bundled_provider, publish_archive, publish_bundled, publish_bundled_stacks
 from scripts.charts import CHARTS
 
-pytestmark = [pytest.mark.ci, pytest.mark.django_db]
+pytestmark = pytest.mark.django_db
 MARKED = {"from": "the file"}
 
 
@@ -30,6 +30,13 @@ def published_rows(root: Path) -> dict[str, dict[str, Any]]:
         rows = {row["package__name"]: row for row in Version.objects.values("package__name", *fields)}
         transaction.set_rollback(True)
     return rows
+
+
+def test_every_bundled_chart_has_an_entry_for_its_current_files():
+    stale = [
+        path.name for path in bundled.folders(CHARTS) if not rendered.find(CHARTS, path.name, bundled.files_of(path))
+    ]
+    assert not stale, "run python -m scripts.render_charts"
 
 
 @pytest.mark.ci
@@ -51,6 +58,7 @@ def charts(tmp_path: Path) -> Path:
     return tmp_path
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     ("changed", "is_used"),
     [("jupyter/README.md", True), ("jupyter/values.yaml", False), ("common/Chart.yaml", False), (rendered.FILE, False)],
@@ -62,6 +70,7 @@ def test_an_entry_counts_only_for_the_files_that_were_rendered(charts, changed, 
     assert (version.reach == MARKED) is is_used
 
 
+@pytest.mark.ci
 def test_an_uploaded_archive_is_rendered_also_when_it_equals_a_bundled_one(settings):
     settings.HELM = shutil.which("false")
     with pytest.raises(InvalidPackage) as refusal:
