@@ -88,6 +88,13 @@ def stop_restore(kubernetes: KubernetesGateway, service: Service) -> None:
                 kubernetes.delete(Ref.named("Job", name, service.namespace))
 
 
+def stop_import(kubernetes: KubernetesGateway, service: Service, key: UUID) -> None:
+    """Delete the job, named after `key`, that imports a service's own export into it."""
+    for repository in service.backup_repositories.filter(volume=hooks.EXPORT):
+        name = metadata(repository, service.namespace, "import", key)["name"]
+        kubernetes.delete(Ref.named("Job", name, service.namespace))
+
+
 def wait_for_superseded(run: Run, kubernetes: KubernetesGateway, repository: VolumeRepository, step: str) -> None:
     """Wait for the job of the backup that this one took over from, and delete it: it may create the repository."""
     service = repository.service

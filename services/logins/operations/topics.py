@@ -5,14 +5,19 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Callable
+from contextlib import suppress
 from functools import partial
 
+from anywhere.clusters.connection import access_of
+from anywhere.kubernetes.errors import GatewayError, Stopped
 from anywhere.lib import redact
+from anywhere.operations.errors import Cancelled
 from anywhere.operations.models import Operation
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from catalog.rules.values import put
 from services.backups.operations.before_changes import back_up_first
+from services.backups.operations.job_runs import stop_import
 from services.backups.operations.methods.export import run_import
 from services.backups.rules import jobs, reports
 from services.backups.selectors import hooks_of, newest_of_each_volume
@@ -68,9 +73,24 @@ def reset_offsets(run: Run) -> None:
     run.result = {"output": run.checkpoint["output"]}
 
 
-@handler("restore_topic", steps=((SERVER, "Import the topic"),), deadline_seconds=jobs.JOB_SECONDS)
+@handler("restore_topic", steps=((SERVER, "Import the topic"),), deadline_seconds=jobs.JOB_SECONDS, stops_itself=True)
 def restore_topic(run: Run) -> None:
-    """Give a backup to the hook that imports one topic."""
+    """Give a backup to the hook that imports one topic. A stop ends the job, which may be filling the volumes."""
+    try:
+        _import_topic(run)
+    except (Cancelled, Stopped):
+        if not run.is_stop_requested():
+            raise
+        run.ignore_stops()
+        run.left_behind = "Its job could not be stopped, and runs to its end."
+        service = _service(run)
+        with suppress(GatewayError), run.connect(access_of(service.cluster)) as gateways:
+            stop_import(gateways.kubernetes, service, run.operation.pk)
+            run.left_behind = f"If it has created the topic {run.input['new_name']}, that may lack records."
+        raise Cancelled(run.left_behind) from None
+
+
+def _import_topic(run: Run) -> None:
     with opened_release(run) as (service, gateways, manifest), run.step(SERVER):
         hooks = hooks_of(service)
         actions.check_changeable(service)

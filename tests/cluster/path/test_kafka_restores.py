@@ -181,6 +181,17 @@ def rotate_all(aw, kubectl, name, kafka):
     results(admin.delete_topics(["ticks"]))
 
 
+def cancel_the_restore_of_a_topic(aw, kubectl, name):
+    def importing():
+        return "/import-" in kubectl("-n", name, "get", "jobs,pods", "-o", "name")
+
+    operation = aw.json("topics", "restore", name, "capped", "--as", "cancelled", "--no-wait")["id"]
+    wait_for(importing, "its job starts", 60)
+    aw.run("operations", "cancel", operation)
+    wait_for(lambda: not importing(), "its job is gone", 90)
+    assert aw.json("operations", "show", operation, code=None)["state"] == "cancelled"
+
+
 def test_a_restore_keeps_all_records_and_a_change_revokes_access(aw, kubectl, name, kafka_index, tmp_path):
     def file(content):
         (path := tmp_path / "content.yaml").write_text(json.dumps(content))
@@ -217,6 +228,7 @@ def test_a_restore_keeps_all_records_and_a_change_revokes_access(aw, kubectl, na
     signed = tls | {"ssl.ca.pem": binding(kubectl, name, f"{copy}-binding")["certificates"]}
     assert signed != tls
     assert_restored(login(kubectl, name, copy, port + 1) | signed, warnings)
+    cancel_the_restore_of_a_topic(aw, kubectl, name)
 
     connected = Producer(gone)
     assert write(connected) is None
