@@ -93,7 +93,7 @@ def _prepare_request(
         volume_expansion.expand_volumes(run, gateways, access_of(service.cluster), rendered, service.namespace, check)
         before = applied_objects(gateways, newest.name, newest.namespace, newest.revision)
         unset = external_scaling.externally_scaled_workloads(run, gateways, service, rendered, before)
-        volumes.mark_claims_of_dropped_sets(gateways, service, before, rendered)
+        volumes.mark_claims_of_dropped_sets(run, gateways, service, before, rendered)
     if ADOPT in allowed:
         _check_ownership(run, gateways, service, rendered)
     if RECREATE_JOBS in allowed:

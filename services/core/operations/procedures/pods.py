@@ -7,11 +7,12 @@ from dataclasses import dataclass
 
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import GatewayError
-from anywhere.kubernetes.gateway import ExecResult, KubernetesGateway, Object, Ref
+from anywhere.kubernetes.gateway import ExecResult, KubernetesGateway, Object
 from anywhere.kubernetes.objects import is_condition_true, mappings_at, name_of, ordinal_key, text_at, value_at
 from anywhere.lib import redact
 from services.core.errors import CommandRefused
 from services.core.models import Service
+from services.core.operations.release.live_objects import find_workload
 from services.core.rules.procedures.commands import CommandContext, workloads
 
 
@@ -67,8 +68,7 @@ class CommandTarget:
 
     def owner(self) -> Object | None:
         """Return the StatefulSet, Deployment or DaemonSet."""
-        refs = (Ref.named(kind, self.workload, self.namespace) for kind in kinds.ROLLED_OUT)
-        return next(filter(None, map(self.kubernetes.find, refs)), None)
+        return find_workload(self.kubernetes, self.workload, self.namespace)
 
     def replicas(self) -> int | None:
         """Return how many pods are desired; None if the workload is missing or does not say."""

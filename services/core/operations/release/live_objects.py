@@ -72,6 +72,12 @@ def _is_awaited(obj: Mapping[str, Any]) -> bool:
     return row is None or row.awaited or is_load_balancer or RUN_LABEL in mapping_at(obj, "metadata", "labels")
 
 
+def find_workload(kubernetes: KubernetesGateway, name: str, namespace: str) -> Object | None:
+    """Return the StatefulSet, Deployment or DaemonSet of this name."""
+    refs = (Ref.named(kind, name, namespace) for kind in kinds.ROLLED_OUT)
+    return next(filter(None, map(kubernetes.find, refs)), None)
+
+
 def claim_names(pods: Sequence[Mapping[str, Any]]) -> set[str]:
     """Return the names of the claims that pods mount."""
     return {name for pod in pods for name in mounted_claims(pod)}

@@ -19,12 +19,13 @@ from anywhere.helm.gateway import ReleaseRequest
 from anywhere.helm.render import uses_lookup
 from anywhere.kubernetes.errors import Forbidden
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
-from anywhere.kubernetes.kinds import ROLLED_OUT, pod_count
+from anywhere.kubernetes.kinds import pod_count
 from catalog.references import PORTAL
 from catalog.rules.values import find, put
 from services.core.operations import failures
 from services.core.operations.release import binding_copies
 from services.core.operations.release.desired_release import DesiredRelease
+from services.core.operations.release.live_objects import find_workload
 from services.core.rules.apply import changes
 from services.core.rules.apply.upgrades import with_values
 from services.core.rules.checks import admission
@@ -169,9 +170,8 @@ def _sizes_of_first_round(kubernetes: KubernetesGateway, wanted: DesiredRelease)
         goal = find(wanted.merged, entry["path"])
         if entry.get("oneAtATime") and entry.get("out") == "guided" and isinstance(goal, int):
             name = workload_of(entry, definition, wanted.release)
-            found = (kubernetes.find(Ref.named(kind, name, wanted.namespace)) for kind in ROLLED_OUT)
             with suppress(Forbidden):
-                if (live := next(filter(None, found), None)) and pod_count(live) + 1 < goal:
+                if (live := find_workload(kubernetes, name, wanted.namespace)) and pod_count(live) + 1 < goal:
                     sizes[entry["path"]] = pod_count(live) + 1
     return sizes
 

@@ -16,6 +16,7 @@ from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways
 from anywhere.helm.storage import CLAIM, RESOURCE_POLICY, is_kept
 from anywhere.kubernetes import kinds
+from anywhere.kubernetes.errors import Forbidden
 from anywhere.kubernetes.gateway import Object, Ref
 from anywhere.kubernetes.objects import mapping_at
 from anywhere.kubernetes.release_health.workload_pods import mounted_claims
@@ -37,6 +38,7 @@ from services.core.selectors.kept_volumes import registration_for
 
 DELETION_SECONDS = 120
 CLAIMS = kinds.collection("PersistentVolumeClaim")
+UNMARKED = "The volume {} is no longer used, and the portal may not label it. Delete it with kubectl when you wish."
 MANAGED_BY_HELM = "app.kubernetes.io/managed-by=Helm"
 FINISHED_PHASES = ("Succeeded", "Failed")
 
@@ -128,7 +130,7 @@ def refuse_deletion(service: Service, volume: str, user: str) -> NoReturn:
 
 
 def mark_claims_of_dropped_sets(
-    gateways: Gateways, service: Service, before: Sequence[Object], rendered: Sequence[Object]
+    run: Run, gateways: Gateways, service: Service, before: Sequence[Object], rendered: Sequence[Object]
 ) -> None:
     """Mark the claims of StatefulSets that the next revision lacks as the release's: no manifest leads to them then."""
     if not (prefixes := {*claim_name_prefixes(before)} - {*claim_name_prefixes(rendered)}):
@@ -139,7 +141,10 @@ def mark_claims_of_dropped_sets(
         meta = claim["metadata"]
         has_owner = meta.get("ownerReferences") or RELEASE_NAME_ANNOTATION in mapping_at(meta, "annotations")
         if not has_owner and any(has_ordinal(meta["name"], prefix) for prefix in prefixes):
-            gateways.kubernetes.patch(Ref.of(claim, service.namespace), {"metadata": marks})
+            try:
+                gateways.kubernetes.patch(Ref.of(claim, service.namespace), {"metadata": marks})
+            except Forbidden:
+                run.log(UNMARKED.format(meta["name"]), level="warning")
 
 
 def retain_dropped_claims(gateways: Gateways, service: Service, rendered: Sequence[Object]) -> list[ReleaseObject]:

@@ -71,12 +71,13 @@ def publish(service: Service) -> Callable[..., Version]:
 def limited(service: Service, practice: Session) -> Callable[..., None]:
     """Return a function that gives the portal an account with what every release needs, and further rules."""
 
-    def do(*rules: dict[str, Any]) -> None:
+    def do(*rules: dict[str, Any], claim_verbs: tuple[str, ...] = ("*",)) -> None:
         accounts = "/api/v1/namespaces/default/serviceaccounts"
         practice.make(accounts, {"metadata": {"name": "portal"}})
-        basic = ["configmaps", "secrets", "namespaces", "pods", "events", "persistentvolumeclaims"]
+        basic = ["configmaps", "secrets", "namespaces", "pods", "events"]
+        claims = {"apiGroups": [""], "resources": ["persistentvolumeclaims"], "verbs": list(claim_verbs)}
         permissions = grants.MissingPermissions(
-            cluster=[{"apiGroups": [""], "resources": basic, "verbs": ["*"]}, *rules]
+            cluster=[{"apiGroups": [""], "resources": basic, "verbs": ["*"]}, claims, *rules]
         )
         grant(practice, grants.manifest("basic", "portal", "default", permissions, ""))
         credential = service.cluster.credentials.get()
@@ -145,6 +146,15 @@ def test_the_volume_of_a_dropped_stateful_set_is_listed_and_deleted_with_the_dat
     removal = service_requests.request_uninstall(installed, installed.requested_by, confirm="app", delete_data=True)
     assert finish(removal).result["data_deleted"]
     assert [claim["metadata"]["name"] for claim in practice.get(claims)["items"]] == ["data-db-2-0"]
+
+
+def test_a_stateful_set_is_dropped_with_a_warning_when_its_volume_cannot_be_labelled(service, publish, limited):
+    installed, operation = request_install(service, publish({"templates/set.yaml": SERVERS}))
+    assert finish(operation).state == "succeeded", operation.error
+    limited({"apiGroups": ["apps"], "resources": ["*"], "verbs": ["*"]}, claim_verbs=("get", "list", "watch", "delete"))
+    upgrade = finish(request_upgrade(installed, publish({}, "1.1.0")))
+    assert upgrade.state == "succeeded", upgrade.error
+    assert upgrade.events.filter(level="warning", message__contains="data-db-0 is no longer used").exists()
 
 
 def test_preflight_names_a_kubernetes_that_the_chart_does_not_allow(service, publish):
