@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import io
 import os
 import signal
 import subprocess
@@ -18,7 +19,7 @@ from tests.support.portal import Portal
 from tests.support.waiting import PATIENCE
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("access")]
-SIZE = 30_000_000
+SIZE, ROW = 30_000_000, 100_000
 
 
 def test_a_database_is_forwarded_to_a_local_port(
@@ -37,9 +38,13 @@ def test_a_database_is_forwarded_to_a_local_port(
     with forwarded(aw, name) as (running, [port]):
         with connect(port["port"]) as database, database.cursor() as cursor:
             text = hashlib.shake_256(b"forward").hexdigest(SIZE // 2)
-            cursor.execute("create temporary table kept as select %s as text", (text,))
-            cursor.execute("select text from kept")
-            assert cursor.fetchone() == (text,), "30 MB both ways"
+            # In rows: to parse it as one literal, the server needs more memory than the plan Small has.
+            rows = [text[start : start + ROW] for start in range(0, SIZE, ROW)]
+            cursor.execute("create temporary table kept (number serial primary key, text text)")
+            cursor.copy_expert("copy kept (text) from stdin", io.StringIO("\n".join(rows)))
+            cursor.execute("select text from kept order by number")
+            is_same = [row for (row,) in cursor] == rows
+            assert is_same, "30 MB both ways"
             assert b"PGPASSWORD" not in open(f"/proc/{running.pid}/cmdline", "rb").read()
 
         kubectl("-n", name, "delete", "pod", f"{name}-0", "--wait=true")
