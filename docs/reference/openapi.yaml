@@ -9155,6 +9155,126 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/providers/{provider}/packages/{name}/management/:
+    get:
+      operationId: management_offer_show
+      description: Return whether the provider offers it, and what a customer grants.
+      parameters:
+      - in: path
+        name: name
+        schema:
+          type: string
+        required: true
+      - in: path
+        name: provider
+        schema:
+          type: string
+        required: true
+      tags:
+      - support
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ManagementOffer'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: management_offer
+      description: Offer to manage the package's services, or change the targets.
+        Each customer decides for each service.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: name
+        schema:
+          type: string
+        required: true
+      - in: path
+        name: provider
+        schema:
+          type: string
+        required: true
+      tags:
+      - support
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/OfferManagementRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ManagementOffer'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    delete:
+      operationId: management_offer_withdraw
+      description: Take no further services. Those that you manage stay so.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: name
+        schema:
+          type: string
+        required: true
+      - in: path
+        name: provider
+        schema:
+          type: string
+        required: true
+      tags:
+      - support
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/providers/{provider}/packages/{name}/organizations/:
     get:
       operationId: provider_packages_shares
@@ -9973,6 +10093,147 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/providers/{slug}/incidents/:
+    get:
+      operationId: incidents_list
+      description: Return a page of incidents, newest first.
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: query
+        name: open
+        schema:
+          type: boolean
+        description: '`true`: only those that need the provider.'
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      tags:
+      - support
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/IncidentPage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/providers/{slug}/incidents/{id}/services/:
+    get:
+      operationId: incidents_services
+      description: Return a page of those that you still manage, worst health first.
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      tags:
+      - support
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ManagedServicePage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/providers/{slug}/incidents/{id}/updates/:
+    post:
+      operationId: incidents_update
+      description: Acknowledge, update or resolve the incident. Each of its customers
+        sees that on the service's page.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      tags:
+      - support
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/IncidentUpdateRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Incident'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/providers/{slug}/installs/:
     get:
       operationId: providers_installs
@@ -10208,6 +10469,283 @@ paths:
       responses:
         '204':
           description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/providers/{slug}/managed/:
+    get:
+      operationId: managed_list
+      description: Return a page of services, worst health first.
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: query
+        name: name
+        schema:
+          type: string
+        description: Only those of this name.
+      - in: query
+        name: organization
+        schema:
+          type: string
+        description: Only those of this customer.
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      tags:
+      - support
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ManagedServicePage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/providers/{slug}/managed/{grant}/:
+    get:
+      operationId: managed_show
+      description: Return its health, events and limits, and the last actions. The
+        customer sees that you have looked.
+      parameters:
+      - in: path
+        name: grant
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      tags:
+      - support
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ManagedServiceDetail'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/providers/{slug}/managed/{grant}/actions/:
+    post:
+      operationId: managed_act
+      description: Request an operation. Rollbacks, updates, volumes and plans need
+        the role member; the rest, operator.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: path
+        name: grant
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      tags:
+      - support
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ProviderActionRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '201':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ProviderAction'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/providers/{slug}/managed/{grant}/end/:
+    post:
+      operationId: managed_end
+      description: Stop managing the service. It keeps running, and its customer gets
+        an alert with the reason.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: path
+        name: grant
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      tags:
+      - support
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ManagementReasonRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/providers/{slug}/managed/{grant}/logs/:
+    get:
+      operationId: managed_logs
+      description: Return the last 1000 lines, with secrets masked. The customer sees
+        that you have looked.
+      parameters:
+      - in: path
+        name: grant
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: query
+        name: previous
+        schema:
+          type: boolean
+        description: Logs of each container's run before its last restart.
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      tags:
+      - support
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Logs'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/providers/{slug}/managed/{grant}/metrics/:
+    get:
+      operationId: managed_metrics
+      description: Return the plots for a time range, and current usage. The customer
+        sees that you have looked.
+      parameters:
+      - in: query
+        name: from
+        schema:
+          type: string
+        description: Start time, such as `2026-01-31T12:00:00Z`, instead of `range`.
+      - in: path
+        name: grant
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: query
+        name: range
+        schema:
+          type: string
+          enum:
+          - 1h
+          - 24h
+          - 30d
+          - 6h
+          - 7d
+        description: A time range that ends now. Defaults to `1h`.
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      - in: query
+        name: to
+        schema:
+          type: string
+        description: End time; requires `from`. Defaults to now.
+      tags:
+      - support
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Metrics'
+          description: ''
         default:
           content:
             application/problem+json:
@@ -13828,6 +14366,116 @@ paths:
               schema:
                 $ref: '#/components/schemas/ChangedMeanwhile'
           description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/management/:
+    get:
+      operationId: management_show
+      description: Return the offer, and the grant with its incidents and the provider's
+        actions.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - support
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceManagement'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: management_grant
+      description: Let the provider manage the service, as the offer's `consent` says,
+        or change its limits.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - support
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/GrantManagementRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ServiceManagement'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    delete:
+      operationId: management_end
+      description: End the provider's access at once, and stop its operations. This
+        needs no approval.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - support
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
         default:
           content:
             application/problem+json:
@@ -17626,6 +18274,42 @@ components:
       required:
       - acknowledged
       additionalProperties: false
+    ActionChoices:
+      type: object
+      description: What the provider's actions can be given now.
+      properties:
+        versions:
+          type: array
+          items:
+            type: string
+        rollback_version:
+          type: string
+          nullable: true
+          description: 'Null: there is nothing to roll back.'
+        procedures:
+          type: array
+          items:
+            $ref: '#/components/schemas/Procedure'
+        components:
+          type: array
+          items:
+            $ref: '#/components/schemas/ManagedComponent'
+        volumes:
+          type: array
+          items:
+            $ref: '#/components/schemas/ManagedVolume'
+        window:
+          allOf:
+          - $ref: '#/components/schemas/UpdateWindow'
+          nullable: true
+          description: The maintenance window that applies.
+      required:
+      - components
+      - procedures
+      - rollback_version
+      - versions
+      - volumes
+      - window
     AddCopyRequest:
       type: object
       description: The cluster that gets a copy.
@@ -22348,6 +23032,38 @@ components:
       required:
       - preferred
       - results
+    GrantManagementRequest:
+      type: object
+      description: The provider's limits. Those that are left out stay; at first the
+        provider may resize nothing.
+      properties:
+        min_replicas:
+          type: integer
+          maximum: 1000
+          minimum: 1
+          nullable: true
+        max_replicas:
+          type: integer
+          maximum: 1000
+          minimum: 1
+          nullable: true
+        max_volume_gib:
+          type: integer
+          maximum: 1000000
+          minimum: 1
+          nullable: true
+        plans:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 40
+          maxItems: 20
+        window:
+          allOf:
+          - $ref: '#/components/schemas/UpdateWindowRequest'
+          nullable: true
+      additionalProperties: false
     GroupMapping:
       type: object
       description: The role of a group in an organization.
@@ -22739,6 +23455,127 @@ components:
             $ref: '#/components/schemas/ImportingPackage'
       required:
       - results
+    Incident:
+      type: object
+      description: An incident for its provider, with the newest updates first.
+      properties:
+        id:
+          type: string
+          format: uuid
+        package:
+          type: string
+        package_title:
+          type: string
+        version:
+          type: string
+        cause:
+          type: string
+          description: Return its cause, as a predefined text.
+          readOnly: true
+        severity:
+          $ref: '#/components/schemas/AlertSeverityEnum'
+        state:
+          allOf:
+          - $ref: '#/components/schemas/IncidentStateEnum'
+          readOnly: true
+        started_at:
+          type: string
+          format: date-time
+        recovered_at:
+          type: string
+          format: date-time
+          nullable: true
+        services:
+          type: integer
+        failing_services:
+          type: integer
+        customers:
+          type: integer
+        updates:
+          type: array
+          items:
+            $ref: '#/components/schemas/IncidentUpdate'
+      required:
+      - cause
+      - customers
+      - failing_services
+      - id
+      - package
+      - package_title
+      - recovered_at
+      - services
+      - severity
+      - started_at
+      - state
+      - updates
+      - version
+    IncidentPage:
+      type: object
+      description: A page of IncidentOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/Incident'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The maximum number of rows per page.
+      required:
+      - limit
+      - next
+      - previous
+      - results
+    IncidentStateEnum:
+      enum:
+      - open
+      - acknowledged
+      - recovered
+      - resolved
+      type: string
+    IncidentUpdate:
+      type: object
+      description: A provider's message about an incident.
+      properties:
+        at:
+          type: string
+          format: date-time
+        by:
+          type: string
+          default: ''
+        kind:
+          $ref: '#/components/schemas/IncidentUpdateKindEnum'
+        text:
+          type: string
+      required:
+      - at
+      - kind
+      - text
+    IncidentUpdateKindEnum:
+      enum:
+      - acknowledged
+      - update
+      - resolved
+      type: string
+    IncidentUpdateRequest:
+      type: object
+      description: A message to every customer of the incident. Only `update` needs
+        a text.
+      properties:
+        kind:
+          $ref: '#/components/schemas/IncidentUpdateKindEnum'
+        text:
+          type: string
+          default: ''
+          maxLength: 4000
+      required:
+      - kind
+      additionalProperties: false
     IngressClass:
       type: object
       description: An ingress class.
@@ -22845,6 +23682,10 @@ components:
           additionalProperties:
             type: string
             maxLength: 63
+        managed:
+          type: boolean
+          description: Let the provider manage it, as `consent` in the package's `management/`
+            says.
         use_app_domain:
           type: boolean
           description: Share it below the cluster's `app_domain`, if there is one
@@ -23913,6 +24754,19 @@ components:
       required:
       - allowed
       additionalProperties: false
+    ManagedBackups:
+      type: object
+      description: Whether the service is backed up.
+      properties:
+        state:
+          type: string
+        last_at:
+          type: string
+          format: date-time
+          nullable: true
+      required:
+      - last_at
+      - state
     ManagedBy:
       type: object
       description: The file that was last applied to a service or a stack.
@@ -23925,6 +24779,198 @@ components:
       required:
       - file
       - name
+    ManagedComponent:
+      type: object
+      description: A component that can be scaled.
+      properties:
+        component:
+          type: string
+        title:
+          type: string
+        replicas:
+          type: integer
+      required:
+      - component
+      - replicas
+      - title
+    ManagedService:
+      type: object
+      description: A managed service in its provider's list; `id` is that of the grant.
+      properties:
+        id:
+          type: string
+          format: uuid
+        organization:
+          type: string
+        organization_name:
+          type: string
+        name:
+          type: string
+        package:
+          type: string
+        package_title:
+          type: string
+        version:
+          type: string
+        plan:
+          type: string
+        verdict:
+          $ref: '#/components/schemas/VerdictEnum'
+        since:
+          type: string
+          format: date-time
+          nullable: true
+        cause:
+          type: string
+          description: Return why it is not healthy, as a predefined text.
+          readOnly: true
+        is_on_customer_side:
+          type: boolean
+          description: Return whether only the customer can remove that cause.
+          readOnly: true
+        is_simulated:
+          type: boolean
+        managed_since:
+          type: string
+          format: date-time
+      required:
+      - cause
+      - id
+      - is_on_customer_side
+      - is_simulated
+      - managed_since
+      - name
+      - organization
+      - organization_name
+      - package
+      - package_title
+      - plan
+      - since
+      - verdict
+      - version
+    ManagedServiceDetail:
+      type: object
+      description: A managed service for its provider.
+      properties:
+        id:
+          type: string
+          format: uuid
+        organization:
+          type: string
+        organization_name:
+          type: string
+        name:
+          type: string
+        package:
+          type: string
+        package_title:
+          type: string
+        version:
+          type: string
+        plan:
+          type: string
+        verdict:
+          $ref: '#/components/schemas/VerdictEnum'
+        since:
+          type: string
+          format: date-time
+          nullable: true
+        cause:
+          type: string
+          description: Return why it is not healthy, as a predefined text.
+          readOnly: true
+        is_on_customer_side:
+          type: boolean
+          description: Return whether only the customer can remove that cause.
+          readOnly: true
+        is_simulated:
+          type: boolean
+        managed_since:
+          type: string
+          format: date-time
+        status:
+          $ref: '#/components/schemas/ShownService'
+        limits:
+          $ref: '#/components/schemas/ManagementLimits'
+        availability:
+          allOf:
+          - $ref: '#/components/schemas/Availability'
+          readOnly: true
+        backups:
+          allOf:
+          - $ref: '#/components/schemas/ManagedBackups'
+          readOnly: true
+        choices:
+          allOf:
+          - $ref: '#/components/schemas/ActionChoices'
+          readOnly: true
+        actions:
+          type: array
+          items:
+            $ref: '#/components/schemas/ProviderAction'
+          readOnly: true
+        awaiting_approval:
+          type: array
+          items:
+            type: string
+          description: Return the provider's requests that the customer has yet to
+            approve.
+          readOnly: true
+      required:
+      - actions
+      - availability
+      - awaiting_approval
+      - backups
+      - cause
+      - choices
+      - id
+      - is_on_customer_side
+      - is_simulated
+      - limits
+      - managed_since
+      - name
+      - organization
+      - organization_name
+      - package
+      - package_title
+      - plan
+      - since
+      - status
+      - verdict
+      - version
+    ManagedServicePage:
+      type: object
+      description: A page of ManagedServiceOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/ManagedService'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The maximum number of rows per page.
+      required:
+      - limit
+      - next
+      - previous
+      - results
+    ManagedVolume:
+      type: object
+      description: A volume that can be expanded.
+      properties:
+        name:
+          type: string
+        size:
+          type: string
+      required:
+      - name
+      - size
     Management:
       type: object
       description: What a package takes care of.
@@ -23959,6 +25005,116 @@ components:
       - failover_plans
       - has_alert_rules
       - refused_plan_changes
+    ManagementGrant:
+      type: object
+      description: A grant, for its customer.
+      properties:
+        since:
+          type: string
+          format: date-time
+        granted_by:
+          type: string
+          default: ''
+        limits:
+          $ref: '#/components/schemas/ManagementLimits'
+        note:
+          type: string
+          description: Return why the provider is not alerted at present; "" if it
+            is.
+          readOnly: true
+        incidents:
+          type: array
+          items:
+            $ref: '#/components/schemas/ServiceIncident'
+          readOnly: true
+        actions:
+          type: array
+          items:
+            $ref: '#/components/schemas/ProviderAction'
+          readOnly: true
+      required:
+      - actions
+      - incidents
+      - limits
+      - note
+      - since
+    ManagementLimits:
+      type: object
+      description: How far, and when, the provider may change the service.
+      properties:
+        min_replicas:
+          type: integer
+          nullable: true
+          description: 'Of each component; null: no scaling in.'
+        max_replicas:
+          type: integer
+          nullable: true
+          description: 'Of each component; null: no scaling out.'
+        max_volume_gib:
+          type: integer
+          nullable: true
+          description: 'Of each volume; null: no expansion.'
+        plans:
+          type: array
+          items:
+            type: string
+          description: The plans to which it may change.
+        window:
+          allOf:
+          - $ref: '#/components/schemas/UpdateWindow'
+          nullable: true
+          description: 'Null: that of the automatic updates, or else any time.'
+      required:
+      - max_replicas
+      - max_volume_gib
+      - min_replicas
+      - plans
+      - window
+    ManagementOffer:
+      type: object
+      description: Whether a provider manages services of a package, and what a customer
+        grants with that.
+      properties:
+        provider:
+          type: string
+        provider_name:
+          type: string
+        is_offered:
+          type: boolean
+        packages:
+          type: array
+          items:
+            type: string
+          description: Of a stack, the members that it covers.
+        availability_targets:
+          type: object
+          additionalProperties:
+            type: number
+            format: double
+          description: The availability in percent that the provider aims at, by plan;
+            `*` stands for all other plans.
+        consent:
+          type: array
+          items:
+            type: string
+      required:
+      - availability_targets
+      - consent
+      - is_offered
+      - packages
+      - provider
+      - provider_name
+    ManagementReasonRequest:
+      type: object
+      description: Why the provider does something; the customer reads it.
+      properties:
+        reason:
+          type: string
+          minLength: 1
+          maxLength: 500
+      required:
+      - reason
+      additionalProperties: false
     MappedRole:
       type: object
       description: A role in an organization.
@@ -25329,6 +26485,20 @@ components:
       required:
       - cluster
       - guest
+      additionalProperties: false
+    OfferManagementRequest:
+      type: object
+      description: An offer to manage the services of a package.
+      properties:
+        availability_targets:
+          type: object
+          additionalProperties:
+            type: number
+            format: double
+            maximum: 100
+            minimum: 50
+          description: The availability in percent that the provider aims at, by plan;
+            `*` stands for all other plans.
       additionalProperties: false
     OpenAlerts:
       type: object
@@ -27967,6 +29137,112 @@ components:
       - name
       - organization
       - slug
+    ProviderAction:
+      type: object
+      description: What a provider has requested, and how it went. Only the customer
+        can open `operation`.
+      properties:
+        id:
+          type: string
+          format: uuid
+        at:
+          type: string
+          format: date-time
+        by:
+          type: string
+          default: ''
+        action:
+          $ref: '#/components/schemas/ProviderActionEnum'
+        summary:
+          type: string
+        reason:
+          type: string
+        operation:
+          type: string
+          format: uuid
+        state:
+          $ref: '#/components/schemas/OperationStateEnum'
+        cause:
+          type: string
+          description: Return why it failed, as a predefined text.
+          readOnly: true
+      required:
+      - action
+      - at
+      - cause
+      - id
+      - operation
+      - reason
+      - state
+      - summary
+    ProviderActionEnum:
+      enum:
+      - restart
+      - retry
+      - rollback
+      - update
+      - back_up
+      - test_restore
+      - rebuild
+      - procedure
+      - scale
+      - expand_volume
+      - change_plan
+      type: string
+    ProviderActionRequest:
+      type: object
+      description: An action of the provider, with the fields that belong to it.
+      properties:
+        reason:
+          type: string
+          minLength: 1
+          maxLength: 500
+        action:
+          $ref: '#/components/schemas/ProviderActionEnum'
+        version:
+          type: string
+          minLength: 1
+          description: For `update`; by default the newest.
+          maxLength: 60
+        procedure:
+          type: string
+          minLength: 1
+          description: For `procedure`.
+          maxLength: 60
+        pod:
+          type: string
+          minLength: 1
+          description: For `rebuild`; by default all lost members.
+          maxLength: 253
+        replicas:
+          type: integer
+          maximum: 1000
+          minimum: 1
+          description: For `scale`.
+        component:
+          type: string
+          minLength: 1
+          description: For `scale`; by default the first.
+          maxLength: 60
+        gib:
+          type: integer
+          maximum: 1000000
+          minimum: 1
+          description: For `expand_volume`.
+        volume:
+          type: string
+          minLength: 1
+          description: For `expand_volume`; by default the first.
+          maxLength: 60
+        plan:
+          type: string
+          minLength: 1
+          description: For `change_plan`.
+          maxLength: 40
+      required:
+      - action
+      - reason
+      additionalProperties: false
     ProviderInstall:
       type: object
       description: A service of one of the provider's packages, without its name,
@@ -30929,6 +32205,57 @@ components:
       - refusal
       - schemes
       - takes_files
+    ServiceIncident:
+      type: object
+      description: 'An incident for one customer: with the times of its own service,
+        and nothing about others.'
+      properties:
+        id:
+          type: string
+          format: uuid
+        cause:
+          type: string
+          description: Return its cause, as a predefined text.
+          readOnly: true
+        severity:
+          $ref: '#/components/schemas/AlertSeverityEnum'
+        state:
+          allOf:
+          - $ref: '#/components/schemas/IncidentStateEnum'
+          readOnly: true
+        started_at:
+          type: string
+          format: date-time
+        recovered_at:
+          type: string
+          format: date-time
+          nullable: true
+        updates:
+          type: array
+          items:
+            $ref: '#/components/schemas/IncidentUpdate'
+      required:
+      - cause
+      - id
+      - recovered_at
+      - severity
+      - started_at
+      - state
+      - updates
+    ServiceManagement:
+      type: object
+      description: Whether a service can be managed by its provider; `grant` is null
+        unless it is.
+      properties:
+        offer:
+          $ref: '#/components/schemas/ManagementOffer'
+        grant:
+          allOf:
+          - $ref: '#/components/schemas/ManagementGrant'
+          nullable: true
+      required:
+      - grant
+      - offer
     ServiceNode:
       type: object
       description: A pod of a service with the role and lag it reports; `problem`
@@ -32211,6 +33538,10 @@ components:
             minLength: 1
             maxLength: 20
           maxItems: 12
+        managed:
+          type: boolean
+          description: Let the provider manage the members, as `consent` in the package's
+            `management/` says.
       required:
       - cluster
       - name

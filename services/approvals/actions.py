@@ -12,6 +12,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from anywhere.accounts import revocations
+from anywhere.accounts.access import role_of
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import ApiToken, User
 from anywhere.clusters.models import Cluster
@@ -72,8 +73,9 @@ def hold(
         name=f"{main.name}: {main.summary}"[:100] + more, expires_at=timezone.now() + WAIT, token=token,
     )  # fmt: skip
     outcome = "You get access for one hour" if service else "Nothing has changed yet. Your request is carried out"
+    approver = "another member" if role_of(user, cluster.organization_id) else "the customer"
     error = errors.ApprovalRequired(
-        f"{outcome} when another member approves it in the Inbox.",
+        f"{outcome} when {approver} approves it in the Inbox.",
         next=[{"action": "approval", "title": "Send them this link", "detail": settings.PUBLIC_URL + held.page}],
         approval={"id": str(held.pk), "page": held.page},
     )

@@ -28,7 +28,7 @@ ROUTINE = {
     "service": {
         "restart", "resume", "back_up", "drill", "start_run", "stop_run", "label", "continue_policy",
         "support_message", "end_support", "approve_model", "reveal_credentials", "reveal_webhook_secret",
-        "probe", "test", "cancel_import", "cancel_statement",
+        "probe", "test", "cancel_import", "cancel_statement", "end_management", "provider_action",
     },
     "cluster": {"refresh", "configure_practice", "join_ask", "join_cancel", "replace_credential", "require_approval"},
     "automation": {"pause", "continue"},
@@ -108,7 +108,12 @@ def note_service(guard: Cluster, service: Service, summary: str, details: Sequen
 def replace_earlier(topic: str) -> None:
     """Make this call outdate the caller's waiting requests of the same topic, also if it has nothing to do."""
     if record := _current.get():
-        record.topic = hashlib.sha256(topic.encode()).hexdigest()
+        record.topic = topic_of(topic)
+
+
+def topic_of(text: str) -> str:
+    """Return a topic as held requests store it."""
+    return hashlib.sha256(text.encode()).hexdigest()
 
 
 def is_recording() -> bool:

@@ -13,7 +13,7 @@ class ServicesConfig(AppConfig):
     def ready(self) -> None:
         """Register the operation handlers, and plug into the catalogue and the platform."""
         from anywhere.lib.api import views
-        from anywhere.operations.access import PLACED_SUBJECTS
+        from anywhere.operations.access import GRANTS, PLACED_SUBJECTS
         from catalog import installs
         from services.core import extensions
         from services.core.models import Service, Stack
@@ -23,8 +23,10 @@ class ServicesConfig(AppConfig):
         from services.core.operations.probing import on_request  # noqa: F401
         from services.core.operations.procedures import procedure  # noqa: F401
         from services.core.operations.volumes import volumes  # noqa: F401
+        from services.core.selectors.grants import allows_operation
         from services.core.selectors.package_installs import ServicesAndStacks
 
         installs.register(ServicesAndStacks())
+        GRANTS.append(allows_operation)
         views.AROUND_WRITES = extensions.AROUND_WRITES
         PLACED_SUBJECTS.update(service=Service.objects.all(), upkeep=Service.objects.all(), stack=Stack.objects.all())

@@ -594,3 +594,27 @@ class CommandRefused(ConflictFault):
 
     code = "service.command_refused"
     title = "The server did not do it"
+
+
+class ManagementNotOffered(ConflictFault):
+    """The provider does not offer to manage services of this package."""
+
+    code = "management.not_offered"
+    title = "Its provider does not manage this package"
+
+
+def management_not_offered(package: str, provider: str) -> ManagementNotOffered:
+    """Return the error for a grant without an offer."""
+    return ManagementNotOffered(f"{provider} does not offer to manage {package}. You can run it yourself.")
+
+
+class BeyondLimits(ConflictFault):
+    """A provider's change would resize the service further than its customer allows."""
+
+    code = "management.beyond_limits"
+    title = "This is beyond the customer's limits"
+
+
+def replica_limits_reversed(least: int, most: int) -> UserFault:
+    """Return the error for a minimum above the maximum."""
+    return UserFault.of_field("min_replicas", f"The minimum of {least} replicas is above the maximum of {most}.")

@@ -4,7 +4,7 @@ The functions are named by path, so the core imports no feature. A test checks t
 of its extension point. What has no order registers itself where it is defined, in a module that `apps.py` imports:
 `@handler` for an operation, `@register` for a kind of policy, `@source` for a cause of alerts.
 
-The core's own `apps.py` plugs the core into the layers below it: `PLACED_SUBJECTS` and `catalog.installs`.
+The core's own `apps.py` plugs the core into the layers below it: `PLACED_SUBJECTS`, `GRANTS` and `catalog.installs`.
 """
 
 from __future__ import annotations
@@ -67,6 +67,7 @@ CARRIED_SETTINGS: Point[Callable[[Service], list[str]]] = Point(
     "services.policies.selectors.describe_policies",
     "services.builds.selectors.describe_trigger",
     "services.rollouts.selectors.describe_updates",
+    "services.core.selectors.grants.describe_grant",
 )
 # Raises to keep a service's credentials from a user.
 BEFORE_REVEAL: Point[Callable[[Service, User], None]] = Point("services.approvals.credentials.require")

@@ -12,10 +12,10 @@ from django.db.models import Case, Q, Value, When
 from anywhere.accounts.models import Organization
 from anywhere.clusters.models import Cluster
 from anywhere.lib.encryption import Sealed, SealedField
-from anywhere.lib.inheritance import NOT_INHERITED
+from anywhere.lib.inheritance import NOT_INHERITED, TAKEOVERS, Inheritance
 from anywhere.lib.models import Row
 from anywhere.operations.models import Operation
-from catalog.models import Package, ReleaseChannel, Version
+from catalog.models import Package, Provider, ReleaseChannel, Version
 from services.core.rules.values import found_secrets
 
 
@@ -311,6 +311,58 @@ class Sighting(Row):
 
     def __str__(self) -> str:
         return self.reason
+
+
+class ManagementOffer(Row):
+    """A provider's offer to manage the services of a package."""
+
+    OTHER_PLANS = "*"
+
+    package = models.OneToOneField(Package, on_delete=models.CASCADE, related_name="management_offer")
+    availability_targets = models.JSONField(default=dict, blank=True)  # {plan or OTHER_PLANS: percent}
+
+    def __str__(self) -> str:
+        return str(self.package_id)
+
+
+class ManagementGrant(Row):
+    """Lets the provider of a service's package manage that one service, until either side ends it."""
+
+    service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="grants")
+    organization = models.ForeignKey(Organization, on_delete=models.CASCADE, related_name="grants")
+    provider = models.ForeignKey(Provider, on_delete=models.CASCADE, related_name="grants")
+    granted_by = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")
+    availability_targets = models.JSONField(default=dict, blank=True)  # the offer's, as the customer accepted them
+    # Without a limit, the provider cannot change that size in that direction.
+    min_replicas = models.PositiveIntegerField(null=True, blank=True)
+    max_replicas = models.PositiveIntegerField(null=True, blank=True)
+    max_volume_gib = models.PositiveIntegerField(null=True, blank=True)
+    plans = models.JSONField(default=list, blank=True)  # to which the provider may change
+    window = models.JSONField(null=True, blank=True)  # {days, from, to, time_zone}
+    ended_at = models.DateTimeField(null=True, blank=True, db_index=True)
+    provider_reason = models.CharField(max_length=500, blank=True)  # if the provider has ended it
+
+    INHERITANCE = Inheritance(TAKEOVERS, by="services.core.actions.grants.hand_over")
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["service"], condition=Q(ended_at=None), name="grant_open_once")]
+
+    def __str__(self) -> str:
+        return str(self.service_id)
+
+
+class ProviderAction(Row):
+    """An operation that a provider has requested under a grant, and why."""
+
+    grant = models.ForeignKey(ManagementGrant, on_delete=models.CASCADE, related_name="actions")
+    operation = models.ForeignKey(Operation, on_delete=models.CASCADE, related_name="+")
+    actor = models.ForeignKey("accounts.User", null=True, on_delete=models.SET_NULL, related_name="+")
+    action = models.CharField(max_length=20)
+    summary = models.CharField(max_length=200)
+    reason = models.CharField(max_length=500)
+
+    def __str__(self) -> str:
+        return self.summary
 
 
 class WatcherLease(models.Model):

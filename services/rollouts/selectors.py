@@ -21,7 +21,7 @@ from catalog.selectors import LARGE_FIELDS
 from services.backups import selectors as backups
 from services.backups.applications import database_of
 from services.backups.errors import database_not_backed_up
-from services.core.models import Revision, Service, ServiceState
+from services.core.models import ManagementGrant, Revision, Service, ServiceState
 from services.core.rules.procedures import procedures
 from services.core.rules.providers.causes import title_of
 from services.core.selectors.effective_values import merged_values
@@ -266,3 +266,10 @@ def describe_updates(service: Service) -> list[str]:
     """Return the channel of a service and whether rollouts update it, as lines for an approver."""
     lines = [f"channel: {service.channel.name}"] if service.channel else []
     return [*lines, "automatic updates: on"] if UpdateChoice.objects.filter(service=service).exists() else lines
+
+
+def maintenance_window(grant: ManagementGrant) -> dict[str, Any] | None:
+    """Return when a provider may change a service: the grant's window, or else that of its automatic updates."""
+    chosen = UpdateChoice.objects.filter(service=grant.service_id).values_list("window", flat=True)
+    of_policy = update_policies().filter(service=grant.service_id).values_list("spec__window", flat=True)
+    return grant.window or chosen.first() or of_policy.first() or None

@@ -1,8 +1,13 @@
-"""Errors of support requests: their codes and titles, and the functions that build their detail messages."""
+"""Errors of support and management: their codes and titles, and the functions that build their detail messages."""
 
 from __future__ import annotations
 
-from anywhere.lib.errors import ConflictFault, UserFault
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from datetime import datetime
+
+from anywhere.kubernetes.health.sentences import plural
+from anywhere.lib.errors import AppError, ConflictFault, UserFault
 
 
 class RequestOpen(ConflictFault):
@@ -54,3 +59,101 @@ def nobody(package: str, provider: str) -> NoProvider:
     return NoProvider(
         f"{package} comes from the repository {provider}, whose maintainers have no account on this portal."
     )
+
+
+class StackNotManaged(ConflictFault):
+    """Management is offered for single packages; a stack's members follow them."""
+
+    code = "management.stack"
+    title = "Offer it for the packages of this stack"
+
+
+def stack_not_managed(stack: str) -> StackNotManaged:
+    """Return the error for an offer to manage a stack."""
+    return StackNotManaged(f"{stack} is a stack. You can manage each member whose package you offer to manage.")
+
+
+class ActionNotAllowed(ConflictFault):
+    """The provider cannot do this with the service at present. Nothing was changed."""
+
+    code = "management.refused"
+    title = "This action is not available"
+
+
+def not_among(field: str, allowed: Sequence[str]) -> ActionNotAllowed:
+    """Return the error for a version, procedure, component, volume or plan that the provider may not choose."""
+    detail = f"Choose one of: {', '.join(allowed)}." if allowed else f"This service has no {field} that you may choose."
+    return ActionNotAllowed.of_field(field, detail)
+
+
+def nothing_to_roll_back() -> ActionNotAllowed:
+    """Return the error for a rollback of a customer's change that has worked."""
+    return ActionNotAllowed("You can roll back a change that failed, or an update. The last change was neither.")
+
+
+def backups_off() -> ActionNotAllowed:
+    """Return the error for a backup of a service that has never had backups."""
+    return ActionNotAllowed("The customer has not turned on backups for this service.")
+
+
+def no_lost_member() -> ActionNotAllowed:
+    """Return the error for a rebuild without a member that needs one."""
+    return ActionNotAllowed("No member of this service has lost its disk.")
+
+
+def node_unconfirmed() -> ActionNotAllowed:
+    """Return the error for a rebuild of a member that may still run."""
+    return ActionNotAllowed(
+        "The member is on a node that does not answer. Only the customer can confirm that it is off."
+    )
+
+
+def customer_is_busy(kind: str) -> ActionNotAllowed:
+    """Return the error for an action during an operation of the customer."""
+    return ActionNotAllowed(f"An operation of the customer ({kind}) has not finished. Try again after it.")
+
+
+@contextmanager
+def without_details() -> Iterator[None]:
+    """Raise errors as a provider may read them: the ordinary text can quote values, addresses and other services."""
+    try:
+        yield
+    except AppError as error:
+        if error.code.startswith("management.") or error.code in _QUOTE_NOTHING:
+            raise
+        detail = "The details are withheld, since they can quote the customer's settings."
+        raise UserFault(detail, code=error.code, title=type(error).title, http_status=error.http_status) from None
+
+
+_QUOTE_NOTHING = {
+    "not_found",
+    "backup.none",
+    "operation.in_progress",
+    "restart.unfinished_change",
+    "service.cannot_scale",
+    "service.suspended",
+}
+
+
+class OutsideWindow(ConflictFault):
+    """Updates wait for the customer's maintenance window. So do other changes, unless the service needs a repair."""
+
+    code = "management.outside_window"
+    title = "The customer's maintenance window is closed"
+
+
+def outside_window(opens_at: datetime) -> OutsideWindow:
+    """Return the error for an action that has to wait."""
+    return OutsideWindow(f"It opens on {opens_at:%Y-%m-%d} at {opens_at:%H:%M} UTC.")
+
+
+class IncidentNotOver(ConflictFault):
+    """An incident cannot be resolved while one of its critical alerts is failing."""
+
+    code = "incident.not_over"
+    title = "This incident is not over"
+
+
+def incident_not_over(alerts: int) -> IncidentNotOver:
+    """Return the error for a resolution that comes too early."""
+    return IncidentNotOver(f"It still has {plural(alerts, 'critical alert')}. Repair its services, or write an update.")

@@ -225,6 +225,9 @@ COLUMNS: dict[str, Any] = {
     "signon.IdentityProvider.break_glass": "the last such administrator cannot be disabled",
     "signon.LinkedIdentity.user": OWN,
     "support.SupportRequest.created_by": support_access,
+    "services.ManagementGrant.granted_by": "the grant is the organization's: on-call must not end unnoticed",
+    "services.ProviderAction.actor": RECORD,
+    "support.IncidentUpdate.author": RECORD,
     "support.SupportMessage.author": RECORD,
     "support.SupportView.viewer": RECORD,
 }

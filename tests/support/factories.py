@@ -21,14 +21,14 @@ from services.approvals.actions import hold
 from services.approvals.models import HeldRequest
 from services.approvals.plans import PlannedStep
 from services.cluster_shares.actions import DEFAULT_QUOTA
-from services.core.models import Revision, Service, Stack, Volume
+from services.core.models import ManagementGrant, Revision, Service, Stack, Volume
 from services.metering.models import Price
 from services.policies.models import Policy
 from services.previews.models import Preview, PreviewSettings
 from services.projects.models import Environment
 from services.rollouts.models import Rollout
 from services.runs.models import JobRun
-from services.support.models import SupportRequest
+from services.support.models import Incident, SupportRequest
 
 PASSWORD = "correct horse battery"
 _number = itertools.count(1)
@@ -164,6 +164,18 @@ def support_request(owner: Organization, of: Package, **fields: Any) -> SupportR
     facts = {"shows_logs": True, "expires_at": timezone.now() + timedelta(days=1)}
     row = service(owner, package=of)
     return SupportRequest.objects.create(organization=owner, provider=of.provider, service=row, **(facts | fields))
+
+
+def grant(of: Service, **fields: Any) -> ManagementGrant:
+    """Return the grant with which the provider of its package manages a service."""
+    return of.grants.create(organization=of.organization, provider=of.package.provider, **fields)
+
+
+def incident(of: Package) -> Incident:
+    """Return an open incident without services."""
+    about = {"package": of.name, "package_title": of.title, "version": "1.0.0", "code": "container.exited"}
+    now = timezone.now()
+    return of.provider.incidents.create(severity="critical", started_at=now, opened_at=now, **about)
 
 
 def stack_package(name: str = "", owner: Provider | None = None, **fields: Any) -> Package:

@@ -2782,6 +2782,25 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/providers/{provider}/packages/{name}/management/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return whether the provider offers it, and what a customer grants. */
+        get: operations["management_offer_show"];
+        put?: never;
+        /** @description Offer to manage the package's services, or change the targets. Each customer decides for each service. */
+        post: operations["management_offer"];
+        /** @description Take no further services. Those that you manage stay so. */
+        delete: operations["management_offer_withdraw"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/providers/{provider}/packages/{name}/organizations/": {
         parameters: {
             query?: never;
@@ -2997,6 +3016,57 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/providers/{slug}/incidents/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a page of incidents, newest first. */
+        get: operations["incidents_list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/providers/{slug}/incidents/{id}/services/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a page of those that you still manage, worst health first. */
+        get: operations["incidents_services"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/providers/{slug}/incidents/{id}/updates/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Acknowledge, update or resolve the incident. Each of its customers sees that on the service's page. */
+        post: operations["incidents_update"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/providers/{slug}/installs/": {
         parameters: {
             query?: never;
@@ -3062,6 +3132,108 @@ export interface paths {
         post?: never;
         /** @description Revoke the CI job's right to publish, with immediate effect. Requires an owner. */
         delete: operations["providers_end_trust"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/providers/{slug}/managed/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a page of services, worst health first. */
+        get: operations["managed_list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/providers/{slug}/managed/{grant}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return its health, events and limits, and the last actions. The customer sees that you have looked. */
+        get: operations["managed_show"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/providers/{slug}/managed/{grant}/actions/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Request an operation. Rollbacks, updates, volumes and plans need the role member; the rest, operator. */
+        post: operations["managed_act"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/providers/{slug}/managed/{grant}/end/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Stop managing the service. It keeps running, and its customer gets an alert with the reason. */
+        post: operations["managed_end"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/providers/{slug}/managed/{grant}/logs/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the last 1000 lines, with secrets masked. The customer sees that you have looked. */
+        get: operations["managed_logs"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/providers/{slug}/managed/{grant}/metrics/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the plots for a time range, and current usage. The customer sees that you have looked. */
+        get: operations["managed_metrics"];
+        put?: never;
+        post?: never;
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -4275,6 +4447,25 @@ export interface paths {
         /** @description Return the operation that goes back to the former version and its data. Later writes are lost. */
         post: operations["services_major_upgrade_rollback"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/management/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the offer, and the grant with its incidents and the provider's actions. */
+        get: operations["management_show"];
+        put?: never;
+        /** @description Let the provider manage the service, as the offer's `consent` says, or change its limits. */
+        post: operations["management_grant"];
+        /** @description End the provider's access at once, and stop its operations. This needs no approval. */
+        delete: operations["management_end"];
         options?: never;
         head?: never;
         patch?: never;
@@ -5541,6 +5732,17 @@ export interface components {
         /** @description Whether the alert is acknowledged. */
         AcknowledgeRequest: {
             acknowledged: boolean;
+        };
+        /** @description What the provider's actions can be given now. */
+        ActionChoices: {
+            versions: string[];
+            /** @description Null: there is nothing to roll back. */
+            rollback_version: string | null;
+            procedures: components["schemas"]["Procedure"][];
+            components: components["schemas"]["ManagedComponent"][];
+            volumes: components["schemas"]["ManagedVolume"][];
+            /** @description The maintenance window that applies. */
+            window: components["schemas"]["UpdateWindow"] | null;
         };
         /** @description The cluster that gets a copy. */
         AddCopyRequest: {
@@ -7440,6 +7642,14 @@ export interface components {
             results: components["schemas"]["Gateway"][];
             preferred: string;
         };
+        /** @description The provider's limits. Those that are left out stay; at first the provider may resize nothing. */
+        GrantManagementRequest: {
+            min_replicas?: number | null;
+            max_replicas?: number | null;
+            max_volume_gib?: number | null;
+            plans?: string[];
+            window?: components["schemas"]["UpdateWindowRequest"] | null;
+        };
         /** @description The role of a group in an organization. */
         GroupMapping: {
             organization: string;
@@ -7596,6 +7806,53 @@ export interface components {
         ImportingPackages: {
             results: components["schemas"]["ImportingPackage"][];
         };
+        /** @description An incident for its provider, with the newest updates first. */
+        Incident: {
+            /** Format: uuid */
+            id: string;
+            package: string;
+            package_title: string;
+            version: string;
+            /** @description Return its cause, as a predefined text. */
+            readonly cause: string;
+            severity: components["schemas"]["AlertSeverityEnum"];
+            readonly state: components["schemas"]["IncidentStateEnum"];
+            /** Format: date-time */
+            started_at: string;
+            /** Format: date-time */
+            recovered_at: string | null;
+            services: number;
+            failing_services: number;
+            customers: number;
+            updates: components["schemas"]["IncidentUpdate"][];
+        };
+        /** @description A page of IncidentOut. */
+        IncidentPage: {
+            results: components["schemas"]["Incident"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The maximum number of rows per page. */
+            limit: number;
+        };
+        /** @enum {string} */
+        IncidentStateEnum: "open" | "acknowledged" | "recovered" | "resolved";
+        /** @description A provider's message about an incident. */
+        IncidentUpdate: {
+            /** Format: date-time */
+            at: string;
+            /** @default  */
+            by?: string;
+            kind: components["schemas"]["IncidentUpdateKindEnum"];
+            text: string;
+        };
+        /** @enum {string} */
+        IncidentUpdateKindEnum: "acknowledged" | "update" | "resolved";
+        /** @description A message to every customer of the incident. Only `update` needs a text. */
+        IncidentUpdateRequest: {
+            kind: components["schemas"]["IncidentUpdateKindEnum"];
+            /** @default  */
+            text?: string;
+        };
         /** @description An ingress class. */
         IngressClass: {
             name: string;
@@ -7633,6 +7890,8 @@ export interface components {
             labels?: {
                 [key: string]: string;
             };
+            /** @description Let the provider manage it, as `consent` in the package's `management/` says. */
+            managed?: boolean;
             /** @description Share it below the cluster's `app_domain`, if there is one and the values name no host. */
             use_app_domain?: boolean;
         };
@@ -8045,11 +8304,88 @@ export interface components {
             /** @description IP addresses and ranges; 0.0.0.0/0 is everybody. */
             allowed: string[];
         };
+        /** @description Whether the service is backed up. */
+        ManagedBackups: {
+            state: string;
+            /** Format: date-time */
+            last_at: string | null;
+        };
         /** @description The file that was last applied to a service or a stack. */
         ManagedBy: {
             /** @description Of its set; empty without one. */
             name: string;
             file: string;
+        };
+        /** @description A component that can be scaled. */
+        ManagedComponent: {
+            component: string;
+            title: string;
+            replicas: number;
+        };
+        /** @description A managed service in its provider's list; `id` is that of the grant. */
+        ManagedService: {
+            /** Format: uuid */
+            id: string;
+            organization: string;
+            organization_name: string;
+            name: string;
+            package: string;
+            package_title: string;
+            version: string;
+            plan: string;
+            verdict: components["schemas"]["VerdictEnum"];
+            /** Format: date-time */
+            since: string | null;
+            /** @description Return why it is not healthy, as a predefined text. */
+            readonly cause: string;
+            /** @description Return whether only the customer can remove that cause. */
+            readonly is_on_customer_side: boolean;
+            is_simulated: boolean;
+            /** Format: date-time */
+            managed_since: string;
+        };
+        /** @description A managed service for its provider. */
+        ManagedServiceDetail: {
+            /** Format: uuid */
+            id: string;
+            organization: string;
+            organization_name: string;
+            name: string;
+            package: string;
+            package_title: string;
+            version: string;
+            plan: string;
+            verdict: components["schemas"]["VerdictEnum"];
+            /** Format: date-time */
+            since: string | null;
+            /** @description Return why it is not healthy, as a predefined text. */
+            readonly cause: string;
+            /** @description Return whether only the customer can remove that cause. */
+            readonly is_on_customer_side: boolean;
+            is_simulated: boolean;
+            /** Format: date-time */
+            managed_since: string;
+            status: components["schemas"]["ShownService"];
+            limits: components["schemas"]["ManagementLimits"];
+            readonly availability: components["schemas"]["Availability"];
+            readonly backups: components["schemas"]["ManagedBackups"];
+            readonly choices: components["schemas"]["ActionChoices"];
+            readonly actions: components["schemas"]["ProviderAction"][];
+            /** @description Return the provider's requests that the customer has yet to approve. */
+            readonly awaiting_approval: string[];
+        };
+        /** @description A page of ManagedServiceOut. */
+        ManagedServicePage: {
+            results: components["schemas"]["ManagedService"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The maximum number of rows per page. */
+            limit: number;
+        };
+        /** @description A volume that can be expanded. */
+        ManagedVolume: {
+            name: string;
+            size: string;
         };
         /** @description What a package takes care of. */
         Management: {
@@ -8064,6 +8400,48 @@ export interface components {
             refused_plan_changes: {
                 [key: string]: string[];
             };
+        };
+        /** @description A grant, for its customer. */
+        ManagementGrant: {
+            /** Format: date-time */
+            since: string;
+            /** @default  */
+            granted_by?: string;
+            limits: components["schemas"]["ManagementLimits"];
+            /** @description Return why the provider is not alerted at present; "" if it is. */
+            readonly note: string;
+            readonly incidents: components["schemas"]["ServiceIncident"][];
+            readonly actions: components["schemas"]["ProviderAction"][];
+        };
+        /** @description How far, and when, the provider may change the service. */
+        ManagementLimits: {
+            /** @description Of each component; null: no scaling in. */
+            min_replicas: number | null;
+            /** @description Of each component; null: no scaling out. */
+            max_replicas: number | null;
+            /** @description Of each volume; null: no expansion. */
+            max_volume_gib: number | null;
+            /** @description The plans to which it may change. */
+            plans: string[];
+            /** @description Null: that of the automatic updates, or else any time. */
+            window: components["schemas"]["UpdateWindow"] | null;
+        };
+        /** @description Whether a provider manages services of a package, and what a customer grants with that. */
+        ManagementOffer: {
+            provider: string;
+            provider_name: string;
+            is_offered: boolean;
+            /** @description Of a stack, the members that it covers. */
+            packages: string[];
+            /** @description The availability in percent that the provider aims at, by plan; `*` stands for all other plans. */
+            availability_targets: {
+                [key: string]: number;
+            };
+            consent: string[];
+        };
+        /** @description Why the provider does something; the customer reads it. */
+        ManagementReasonRequest: {
+            reason: string;
         };
         /** @description A role in an organization. */
         MappedRole: {
@@ -8602,6 +8980,13 @@ export interface components {
             guest: string;
             /** @description A new one; by default as `guest`. */
             namespace?: string;
+        };
+        /** @description An offer to manage the services of a package. */
+        OfferManagementRequest: {
+            /** @description The availability in percent that the provider aims at, by plan; `*` stands for all other plans. */
+            availability_targets?: {
+                [key: string]: number;
+            };
         };
         /** @description How many alerts are open. */
         OpenAlerts: {
@@ -9657,6 +10042,46 @@ export interface components {
             slug: string;
             name: string;
             organization: string;
+        };
+        /** @description What a provider has requested, and how it went. Only the customer can open `operation`. */
+        ProviderAction: {
+            /** Format: uuid */
+            id: string;
+            /** Format: date-time */
+            at: string;
+            /** @default  */
+            by?: string;
+            action: components["schemas"]["ProviderActionEnum"];
+            summary: string;
+            reason: string;
+            /** Format: uuid */
+            operation: string;
+            state: components["schemas"]["OperationStateEnum"];
+            /** @description Return why it failed, as a predefined text. */
+            readonly cause: string;
+        };
+        /** @enum {string} */
+        ProviderActionEnum: "restart" | "retry" | "rollback" | "update" | "back_up" | "test_restore" | "rebuild" | "procedure" | "scale" | "expand_volume" | "change_plan";
+        /** @description An action of the provider, with the fields that belong to it. */
+        ProviderActionRequest: {
+            reason: string;
+            action: components["schemas"]["ProviderActionEnum"];
+            /** @description For `update`; by default the newest. */
+            version?: string;
+            /** @description For `procedure`. */
+            procedure?: string;
+            /** @description For `rebuild`; by default all lost members. */
+            pod?: string;
+            /** @description For `scale`. */
+            replicas?: number;
+            /** @description For `scale`; by default the first. */
+            component?: string;
+            /** @description For `expand_volume`. */
+            gib?: number;
+            /** @description For `expand_volume`; by default the first. */
+            volume?: string;
+            /** @description For `change_plan`. */
+            plan?: string;
         };
         /** @description A service of one of the provider's packages, without its name, location and values. */
         ProviderInstall: {
@@ -10885,6 +11310,25 @@ export interface components {
             refusal: string;
             latest: components["schemas"]["Import"] | null;
         };
+        /** @description An incident for one customer: with the times of its own service, and nothing about others. */
+        ServiceIncident: {
+            /** Format: uuid */
+            id: string;
+            /** @description Return its cause, as a predefined text. */
+            readonly cause: string;
+            severity: components["schemas"]["AlertSeverityEnum"];
+            readonly state: components["schemas"]["IncidentStateEnum"];
+            /** Format: date-time */
+            started_at: string;
+            /** Format: date-time */
+            recovered_at: string | null;
+            updates: components["schemas"]["IncidentUpdate"][];
+        };
+        /** @description Whether a service can be managed by its provider; `grant` is null unless it is. */
+        ServiceManagement: {
+            offer: components["schemas"]["ManagementOffer"];
+            grant: components["schemas"]["ManagementGrant"] | null;
+        };
         /** @description A pod of a service with the role and lag it reports; `problem` says why it reports none. */
         ServiceNode: {
             name: string;
@@ -11381,6 +11825,8 @@ export interface components {
                 [key: string]: unknown;
             } | string;
             without?: string[];
+            /** @description Let the provider manage the members, as `consent` in the package's `management/` says. */
+            managed?: boolean;
         };
         /** @enum {string} */
         StackStateEnum: "present" | "uninstalled";
@@ -19961,6 +20407,110 @@ export interface operations {
             };
         };
     };
+    management_offer_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                name: string;
+                provider: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ManagementOffer"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    management_offer: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                name: string;
+                provider: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["OfferManagementRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ManagementOffer"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    management_offer_withdraw: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                name: string;
+                provider: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     provider_packages_shares: {
         parameters: {
             query?: {
@@ -20627,6 +21177,117 @@ export interface operations {
             };
         };
     };
+    incidents_list: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+                /** @description `true`: only those that need the provider. */
+                open?: boolean;
+            };
+            header?: never;
+            path: {
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IncidentPage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    incidents_services: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ManagedServicePage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    incidents_update: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["IncidentUpdateRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Incident"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     providers_installs: {
         parameters: {
             query?: {
@@ -20822,6 +21483,223 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    managed_list: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+                /** @description Only those of this name. */
+                name?: string;
+                /** @description Only those of this customer. */
+                organization?: string;
+            };
+            header?: never;
+            path: {
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ManagedServicePage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    managed_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                grant: string;
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ManagedServiceDetail"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    managed_act: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                grant: string;
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProviderActionRequest"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProviderAction"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    managed_end: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                grant: string;
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ManagementReasonRequest"];
+            };
+        };
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    managed_logs: {
+        parameters: {
+            query?: {
+                /** @description Logs of each container's run before its last restart. */
+                previous?: boolean;
+            };
+            header?: never;
+            path: {
+                grant: string;
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Logs"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    managed_metrics: {
+        parameters: {
+            query?: {
+                /** @description Start time, such as `2026-01-31T12:00:00Z`, instead of `range`. */
+                from?: string;
+                /** @description A time range that ends now. Defaults to `1h`. */
+                range?: "1h" | "24h" | "30d" | "6h" | "7d";
+                /** @description End time; requires `from`. Defaults to now. */
+                to?: string;
+            };
+            header?: never;
+            path: {
+                grant: string;
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Metrics"];
+                };
             };
             /** @description A refusal, with a stable code. */
             default: {
@@ -23913,6 +24791,107 @@ export interface operations {
                 content: {
                     "application/problem+json": components["schemas"]["ChangedMeanwhile"];
                 };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    management_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ServiceManagement"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    management_grant: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["GrantManagementRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ServiceManagement"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    management_end: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A refusal, with a stable code. */
             default: {

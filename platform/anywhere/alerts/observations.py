@@ -33,7 +33,7 @@ class Observation:
     causes, whose alert can replace this one's (rules/covering.py). While one fails, it lists this cause's service and
     is also routed by this cause's severity, package and labels. With `is_failing` None, only `covered_by` is known.
     `page` is the path of the page about the cause, if that is not the page of its service or cluster; `link` is an HTTP
-    URL outside the portal.
+    URL outside the portal. `note_if_covered` joins the advice of the alert that covers this cause.
     """
 
     organization: UUID
@@ -53,6 +53,7 @@ class Observation:
     page: str = ""
     link: str = ""
     covered_by: tuple[str, ...] = ()
+    note_if_covered: str = ""
 
 
 Known = Collection[tuple[UUID, str]]

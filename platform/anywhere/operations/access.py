@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -23,6 +24,8 @@ OPERATOR_KINDS = frozenset(
 )
 # Apps add the rows of each subject type that is in one namespace: with a limit, operations on no others are seen.
 PLACED_SUBJECTS: dict[str, QuerySet[Any]] = {}
+# Apps add what allows an operation to somebody outside its organization, given the role that it needs.
+GRANTS: list[Callable[[Operation, Role], bool]] = []
 
 
 def _on_subjects_within(limit: Limit) -> Q:
@@ -72,6 +75,10 @@ def is_still_allowed(operation: Operation) -> bool:
     least = Role.OPERATOR if operation.kind in OPERATOR_KINDS else Role.MEMBER
     if operation.kind in READ_ONLY_KINDS:
         least = Role.VIEWER
+    return _is_allowed_as_member(operation, least) or any(allows(operation, least) for allows in GRANTS)
+
+
+def _is_allowed_as_member(operation: Operation, least: Role) -> bool:
     members = active_memberships().filter(organization=operation.organization_id, role__gte=least)
     row = members.filter(user=operation.requested_by_id).values_list("cluster_id", "namespace", "limited_at").first()
     if row is None or (limit := Limit(*row)).since is None:

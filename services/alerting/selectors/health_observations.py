@@ -7,6 +7,8 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
+from django.db.models import OuterRef, Subquery
+
 from anywhere.alerts.observations import Known, Observation, Subject, source
 from anywhere.clusters.observations import cluster_key
 from anywhere.kubernetes.health.storage import FULL
@@ -14,8 +16,9 @@ from anywhere.operations.models import ACTIVE
 from services.alerting.rules import remedies
 from services.alerting.selectors.lost_nodes import wider_causes
 from services.alerting.selectors.volume_observations import how_to_expand
-from services.core.models import Service, ServiceState, Verdict
+from services.core.models import ManagementGrant, Service, ServiceState, Verdict
 from services.core.rules.observing.roles import OUTAGES
+from services.core.rules.providers.causes import customer_side_note, is_on_customer_side
 from services.core.selectors.attention import NOT_INSTALLED
 from services.core.selectors.service_details import STALE_AFTER
 
@@ -34,9 +37,11 @@ Row = Mapping[str, Any]
 def services(known: Known, now: datetime) -> Iterator[Observation]:
     """Yield observations of failing services, recovered services with an alert, and those on unreachable clusters."""
     present = Service.objects.filter(state=ServiceState.PRESENT)
-    bad = list(present.filter(verdict__in=BAD).exclude(health_code=NOT_INSTALLED).values(*COLUMNS))
+    provider = Subquery(ManagementGrant.objects.filter(service=OuterRef("pk"), ended_at=None).values("provider__name"))
+    bad = list(present.filter(verdict__in=BAD).exclude(health_code=NOT_INSTALLED).values(*COLUMNS, provider=provider))
     away = present.filter(cluster__reachable=False, cluster__state="registered")
-    for row in away.values("id", "name", "namespace", "organization_id", "cluster_id", "package__name", "labels"):
+    about = ("id", "name", "namespace", "organization_id", "cluster_id", "package__name", "labels")
+    for row in away.values(*about, provider=provider):
         yield Observation(
             row["organization_id"],
             _key(row["id"]),
@@ -45,6 +50,7 @@ def services(known: Known, now: datetime) -> Iterator[Observation]:
             package=row["package__name"],
             labels={**row["labels"], "namespace": row["namespace"]},
             covered_by=(cluster_key(row["cluster_id"]),),
+            note_if_covered=_note(row),
         )
     seen = [row for row in bad if _is_seen(row, now)]
     causes = wider_causes(seen, now)
@@ -83,10 +89,17 @@ def _failing(row: Row, covered_by: tuple[str, ...]) -> Observation:
         package=row["package__name"],
         labels={**row["labels"], "namespace": row["namespace"]},
         covered_by=covered_by,
+        note_if_covered="" if has_own_alert else _note(row),
     )
 
 
+def _note(row: Row) -> str:
+    return customer_side_note(row["provider"]) if row["provider"] else ""
+
+
 def _remedy(row: Row) -> str:
+    if is_on_customer_side(row["health_code"]):
+        return f"{remedies.remedy(row['health_code'])} {_note(row)}".strip()
     if row["health_code"] != FULL:
         return remedies.remedy(row["health_code"])
     service = Service.objects.get(pk=row["id"])

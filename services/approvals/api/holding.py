@@ -20,7 +20,10 @@ def hold_back(view: ApiView, handle: Callable[[], Response]) -> Response:
     user = view.request.user
     if not isinstance(user, User) or not view.__module__.startswith(GUARDED_PACKAGES):
         return handle()
-    rows = Cluster.objects.filter(needs_approval=True, organization__memberships__user=user)
+    if "grant" in view.kwargs:  # a provider acts on its customer's service
+        rows = Cluster.objects.filter(needs_approval=True, organization__grants=view.kwargs["grant"])
+    else:
+        rows = Cluster.objects.filter(needs_approval=True, organization__memberships__user=user)
     if not (guarded := set(rows.values_list("pk", flat=True))):
         return handle()
     with transaction.atomic(), plans.recording() as record:

@@ -20,6 +20,7 @@ from catalog.references import origin
 from catalog.rules import upkeep
 from services.core import errors, extensions
 from services.core.access import check_reach
+from services.core.actions.grants import grant_management
 from services.core.actions.label_requests import check_labels
 from services.core.actions.service_choices import (
     Choice,
@@ -55,6 +56,7 @@ def request_install(
     labels: Mapping[str, str] | None = None,
     secrets: Mapping[str, str] | None = None,
     summary: str = "",
+    is_managed: bool = False,
 ) -> tuple[Service, Operation]:
     """Return the new service and the operation that installs it; `secrets` go with another service's `values`.
 
@@ -81,6 +83,8 @@ def request_install(
             service.secrets = choice.secrets
             service.save(force_insert=True)
             operation = start_operation(service, user, "install", summary or install_summary(service))
+            if is_managed:
+                grant_management(service, user)
     except IntegrityError as exc:
         if "service_name_once" not in str(exc):
             raise

@@ -22,7 +22,7 @@ from catalog.rules import stack as rules
 from catalog.rules.values import overlay
 from services.core import errors
 from services.core.access import check_reach, only_namespace
-from services.core.actions import service_choices, service_requests
+from services.core.actions import grants, service_choices, service_requests
 from services.core.actions.service_choices import Choice
 from services.core.models import Service, ServiceState, Stack, StackState
 from services.core.rules import names, stacks, undo
@@ -126,7 +126,7 @@ def _choose_member(
 
 
 def request_install(
-    organization: Organization, user: User, *, cluster: Cluster, wanted: StackChoice
+    organization: Organization, user: User, *, cluster: Cluster, wanted: StackChoice, is_managed: bool = False
 ) -> tuple[Stack, Operation]:
     """Return the new stack and the operation that installs its members; nothing is created on the cluster until all
     members pass preflight. Raises ServiceNameTaken, ClusterNotConnected and the errors of `choose_members`."""
@@ -150,6 +150,8 @@ def request_install(
             operation = _start_operation(
                 stack, user, "install", title, [PREFLIGHT_STEP, *((c.member, c.title) for c in chosen)]
             )
+            if is_managed:
+                grants.grant_members(stack, user)
     except IntegrityError as exc:
         if "stack_name_once" not in str(exc):
             raise

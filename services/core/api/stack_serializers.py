@@ -132,6 +132,10 @@ class StackIn(In):
     namespace = serializers.CharField(required=False, allow_blank=True, max_length=63)
     values = ValuesField(required=False)
     without = serializers.ListField(child=serializers.CharField(max_length=20), required=False, max_length=12)
+    managed = serializers.BooleanField(
+        required=False,
+        help_text="Let the provider manage the members, as `consent` in the package's `management/` says.",
+    )
 
 
 class StackPatchIn(In):

@@ -67,7 +67,9 @@ class Stacks(ApiView):
         namespace = body.get("namespace") or access.only_namespace(request.user, organization)
         namespace = namespace or name_suggestions.namespace_for(cluster, body["name"])
         wanted = stack_requests.stack_choice(version, body, namespace=namespace)
-        _, operation = stack_requests.request_install(organization, request.user, cluster=cluster, wanted=wanted)
+        _, operation = stack_requests.request_install(
+            organization, request.user, cluster=cluster, wanted=wanted, is_managed=body.get("managed", False)
+        )
         return self.accepted(OperationOut(operation).data)
 
 

@@ -142,6 +142,7 @@ class Services(ApiView):
             values=values,
             hook_seconds=body.get("hook_seconds"),
             labels=body.get("labels"),
+            is_managed=body.get("managed", False),
         )
         return self.accepted(OperationOut(operation).data)
 

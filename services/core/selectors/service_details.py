@@ -24,6 +24,7 @@ from services.core.rules.network import connection, gateways
 from services.core.rules.network.corrected_binding import corrected
 from services.core.rules.procedures import commands
 from services.core.rules.procedures.procedures import offered
+from services.core.rules.providers.causes import title_of
 from services.core.rules.values import conditions
 from services.core.selectors.attention import failure_reason
 from services.core.selectors.effective_values import merged_values
@@ -173,8 +174,11 @@ def current_endpoints(service: Service) -> list[dict[str, Any]]:
     return [gateways.completed(point, known) if point.get("gateway") else point for point in points]
 
 
-def events(service: Service, limit: int = 200) -> list[dict[str, Any]]:
-    """Return what happened to a service, newest first: the cluster's events, health changes, operations."""
+def events(service: Service, limit: int = 200, *, for_provider: bool = False) -> list[dict[str, Any]]:
+    """Return what happened to a service, newest first: the cluster's events, health changes, operations.
+
+    A provider gets a predefined text for the error of an operation, which can quote values and name people.
+    """
     seen: list[dict[str, Any]] = [
         {
             "at": s.at,
@@ -195,7 +199,7 @@ def events(service: Service, limit: int = 200) -> list[dict[str, Any]]:
             "level": "error" if o.state == "failed" else "info",
             "reason": o.kind,
             "object": f"operation/{o.pk}",
-            "message": failure_reason(o) or o.state,
+            "message": title_of(o.error.get("code", "")) if for_provider and o.error else failure_reason(o) or o.state,
             "count": 1,
         }  # fmt: skip
         for o in done

@@ -17,16 +17,17 @@ from catalog import access as catalog
 from services.core import access as services
 from services.core.api.serializers.observing import ObjectsOut, ServiceEventOut
 from services.core.live.pods import LogTarget
-from services.core.models import Verdict
+from services.core.models import Service, Verdict
 from services.core.selectors import service_details
 from services.logs.api.views import LogsOut, read_page
 from services.logs.live.reader import LogRequest
-from services.support import access
+from services.support import access, errors
 from services.support.actions import requests
 from services.support.models import SupportRequest
 
 MAX_HOURS = 14 * 24
 LOG_LINES = 1000
+PREVIOUS = OpenApiParameter("previous", bool, description="Logs of each container's run before its last restart.")
 
 
 class SupportMessageOut(Out):
@@ -120,7 +121,7 @@ class ShownServiceOut(Out):
     @extend_schema_field(ServiceEventOut(many=True))
     def get_events(self, service: Any) -> Any:
         """Return the service's events, newest first."""
-        return ServiceEventOut(service_details.events(service), many=True).data
+        return ServiceEventOut(service_details.events(service, for_provider=True), many=True).data
 
 
 class ServiceSupport(ApiView):
@@ -197,19 +198,19 @@ class ProviderSupportLogs(ApiView):
 
     has_etag = False
 
-    @extend_schema(
-        operation_id="providers_support_logs",
-        parameters=[
-            OpenApiParameter("previous", bool, description="Logs of each container's run before its last restart.")
-        ],
-        responses=LogsOut,
-    )
+    @extend_schema(operation_id="providers_support_logs", parameters=[PREVIOUS], responses=LogsOut)
     def get(self, request: ApiRequest, slug: str, id: UUID) -> Response:
         """Return the last 1000 lines, with secrets masked. Each call is recorded and visible to the organization."""
         found = access.get_for_provider(catalog.get_provider(request.user, slug, to="change"), id)
         requests.record_view(found, request.user, "logs")
-        wanted = LogRequest(previous=request.query_params.get("previous") == "true", limit=LOG_LINES)
-        return Response(asyncio.run(read_page(LogTarget.of(access.shown_service(found)), wanted, None)))
+        return read_logs(request, access.shown_service(found))
+
+
+def read_logs(request: ApiRequest, service: Service) -> Response:
+    """Return the last lines of a service for its provider."""
+    wanted = LogRequest(previous=request.query_params.get("previous") == "true", limit=LOG_LINES)
+    with errors.without_details():
+        return Response(asyncio.run(read_page(LogTarget.of(service), wanted, None)))
 
 
 class ProviderSupportMessages(ApiView):

@@ -249,7 +249,8 @@ def _describe(row: Alert, one: Observation, covered: Sequence[Observation]) -> N
     """Copy the descriptive fields from the observation to the alert."""
     row.source, row.code = one.source, one.code[:60]
     row.title, row.detail = redact.text(one.title, limit=200), redact.text(one.detail, limit=1000)
-    row.next = redact.text(one.next, limit=500)
+    notes = sorted({cause.note_if_covered for cause in covered} - {""})
+    row.next = redact.text(" ".join([one.next, *notes]), limit=500)
     row.cluster_id, row.cluster_name = (one.cluster.id, one.cluster.name) if one.cluster else (None, "")
     row.service_id, row.service_name = (one.service.id, one.service.name) if one.service else (None, "")
     row.package, row.labels, row.page, row.link = one.package, dict(one.labels), one.page, one.link

@@ -30,6 +30,9 @@ class InstallIn(In):
     values = ValuesField(required=False)
     hook_seconds = hook_seconds_field()
     labels = serializers.DictField(child=serializers.CharField(allow_blank=True, max_length=63), required=False)
+    managed = serializers.BooleanField(
+        required=False, help_text="Let the provider manage it, as `consent` in the package's `management/` says."
+    )
     use_app_domain = serializers.BooleanField(
         required=False,
         help_text="Share it below the cluster's `app_domain`, if there is one and the values name no host.",

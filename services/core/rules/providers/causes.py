@@ -7,6 +7,7 @@ from __future__ import annotations
 
 TITLES = {
     "archive.too_large": "The chart and its values are too large",
+    "backup.failing": "Its backups fail or are late",
     "backup.not_taken": "The backup before it could not be taken",
     "chart.bad_manifest": "The chart rendered something that is not a Kubernetes object",
     "chart.manifest_too_large": "The chart rendered more than a release can hold",
@@ -37,10 +38,12 @@ TITLES = {
     "quota.exceeded": "A quota of the namespace is used up",
     "release.busy": "Another change of the release was in progress",
     "release.owned_by_other": "An object belongs to another release",
+    "role.failover": "It failed over",
     "rollout.rights_lost": "The person who allowed automatic updates may no longer change the service",
     "service.bad_values": "Its values do not fit the new version",
     "service.change_refused": "The package does not allow an upgrade from the previous version",
     "settle.too_slow": "It did not become ready in time",
+    "storage.almost_full": "A volume is almost full",
     "storage.claim_pending": "A volume was not provisioned",
     "storage.class_missing": "The storage class does not exist",
     "storage.full": "A volume is full",
@@ -48,11 +51,14 @@ TITLES = {
     "storage.not_expandable": "A volume cannot grow",
     "storage.provisioning_failed": "A volume could not be provisioned",
     "storage.no_provisioner": "The provisioner of a storage class does not answer",
+    "upkeep.overdue": "Its upkeep is overdue",
     "workload.no_progress": "The pods did not become ready in time",
 }
 AREAS = {
     "archive": "The archive of the chart could not be used",
+    "backup": "A backup or its restore failed",
     "binding": "The credentials could not be published",
+    "capacity": "No node has enough free capacity",
     "chart": "The chart could not be applied",
     "cluster": "The cluster refused or did not answer",
     "command": "A command of the package failed",
@@ -81,8 +87,38 @@ AREAS = {
     "workload": "The pods did not become ready",
 }
 OTHER = "Another cause"
+UPKEEP_CODES = ("backup.failing", "upkeep.overdue")  # alerts for a managing provider, besides those about health
+CUSTOMER_SIDE = (  # the starts of codes
+    "capacity.",
+    "cluster.",
+    "network.no_address",
+    "placement.no_node",
+    "placement.rules",
+    "placement.taint",
+    "pod.no_sandbox",
+    "pod.node_lost",
+    "policy.webhook_away",
+    "quota.",
+    "storage.attach_failed",
+    "storage.cannot_grow",
+    "storage.class_missing",
+    "storage.no_",
+    "storage.provisioning_failed",
+)
 
 
 def title_of(code: str) -> str:
     """Return the generic description of an error code."""
+    if code.startswith("rule."):  # the name is the package's own
+        return f"The alert rule {code.removeprefix('rule.')} fires"
     return TITLES.get(code) or AREAS.get(code.partition(".")[0], OTHER)
+
+
+def is_on_customer_side(code: str) -> bool:
+    """Return whether only whoever runs the cluster can remove this cause."""
+    return code.startswith(CUSTOMER_SIDE)
+
+
+def customer_side_note(provider: str) -> str:
+    """Return the sentence that tells a customer not to wait for the provider."""
+    return f"The cause is in your cluster, so {provider} cannot repair it and was not alerted."

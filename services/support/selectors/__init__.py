@@ -1,0 +1,1 @@
+"""Reads about managed services and their incidents."""
