@@ -129,6 +129,7 @@ class Service(Row):
     member = models.CharField(max_length=20, blank=True)  # its name in the stack
     managed_by = models.JSONField(null=True, blank=True)  # {name, file, is_created} of the set that describes it
     lineage = models.UUIDField(null=True, blank=True)  # shared with the services that it replaced or was replaced by
+    is_trial = models.BooleanField(default=False, db_default=False)  # installed by `verify`, which also removes it
     # Twins have the same data or passwords. They share a family; `origins` has the ids of the clusters these came from.
     family = models.UUIDField(db_default=RandomUUID(), db_index=True)
     origins = models.JSONField(default=list, db_default=Value([], models.JSONField()), blank=True)

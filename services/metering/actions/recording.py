@@ -22,6 +22,7 @@ from services.metering.models import UsageSpan
 
 LOCK = "metering.record"  # two recorders at once would both open spans
 SHARDS = 16
+FREE_TRIAL = timedelta(days=1)  # a scratch service of `verify` that is kept for longer is metered like any other
 
 
 class CurrentUsage(NamedTuple):
@@ -50,7 +51,7 @@ def record(now: datetime, shard: UUID | None = None) -> int:
     with transaction.atomic():
         if not try_lock_until_commit(f"{LOCK}:{shard}"):
             return 0
-        taken = _current_usage(scope)
+        taken = _current_usage(scope, now)
         ended = []
         spans = UsageSpan.objects.filter(scope, end=None).values_list("pk", "service", *CurrentUsage._fields)
         for pk, service, *usage in spans:
@@ -76,10 +77,11 @@ def _columns(one: CurrentUsage) -> dict[str, Any]:
     return {"organization_id": found.pop("organization"), "package_id": found.pop("package"), **found}
 
 
-def _current_usage(scope: Q) -> dict[UUID, CurrentUsage]:
+def _current_usage(scope: Q, now: datetime) -> dict[UUID, CurrentUsage]:
     """Return the current usage of each installed service, and of each uninstalled service with kept volumes."""
     is_installed = ~Q(release=ReleaseState.NONE) | Q(applied_generation__gt=0)
     rows = Service.objects.filter(scope, is_installed, state=ServiceState.PRESENT)
+    rows = rows.exclude(is_trial=True, created_at__gt=now - FREE_TRIAL)
     found = {
         key: CurrentUsage(organization, package, True, plan, *_amounts(requested or {}))
         for key, organization, package, plan, requested in rows.values_list(
@@ -88,6 +90,8 @@ def _current_usage(scope: Q) -> dict[UUID, CurrentUsage]:
     }
     # Volumes on a removed cluster are not metered, because nobody can delete them through the portal.
     there = unused_volumes().filter(scope).exclude(cluster__state=ClusterState.REMOVED)
+    there = there.exclude(service__is_trial=True, service__created_at__gt=now - FREE_TRIAL)
+    there = there.exclude(service__state=ServiceState.SCRATCH)
     kept = there.values_list("service_id", "organization_id", "service__package_id", "size")
     for key, organization, package, size in kept.order_by():
         row = found.get(key, CurrentUsage(organization, package, False, "", 0.0, 0, 0))

@@ -155,7 +155,13 @@ class Trial:
         return methods[part](step)
 
     def _delegate(self, step: str, request: Callable[[], Operation], kind: str, name: str) -> Operation:
-        child = children.delegate(self.run, step, request, kind=kind, subject_name=name)
+        def request_and_mark() -> Operation:
+            operation = request()
+            if kind == "install":
+                Service.objects.filter(pk=str(operation.subject_id)).update(is_trial=True)
+            return operation
+
+        child = children.delegate(self.run, step, request_and_mark, kind=kind, subject_name=name)
         assert child is not None
         return child
 
