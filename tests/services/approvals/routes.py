@@ -15,7 +15,7 @@ from catalog.models import Provider
 from catalog.references import PORTAL
 from services.backups import actions as backups
 from services.builds.models import BuildSettings
-from services.core.models import Service
+from services.core.models import ManagementOffer, Service
 from services.imports.models import ServiceImport
 from services.multicluster.models import StagedChange
 from services.standbys.models import Standby
@@ -199,6 +199,14 @@ def _support(company: Company) -> None:
     company.names["support"] = str(request.pk)
 
 
+def _management_offer(company: Company) -> None:
+    ManagementOffer.objects.create(package=company.db.package)
+
+
+def _grant(company: Company) -> None:
+    factories.grant(company.db)
+
+
 def _environment(company: Company) -> None:
     _built(company)
     company.db.refresh_from_db()
@@ -295,6 +303,7 @@ HELD: dict[Key, Call] = {
     (f"{SERVICE}copies/undo/", "post"): Call({}, _stopped_change),
     (f"{SERVICE}move/", "post"): Call(TO_STAGING),
     (f"{SERVICE}support/", "post"): Call({"text": "It stopped."}),
+    (f"{SERVICE}management/", "post"): Call({}, _management_offer),
     (f"{ENVIRONMENT}copy/", "post"): Call({"name": "staging", **TO_STAGING}, _environment),
     (f"{ENVIRONMENT}promote/", "post"): Call({}, _staging),
     (f"{ENVIRONMENT}remove/", "post"): Call({"confirm": "production"}, _environment),
@@ -327,6 +336,7 @@ ROUTINE: dict[Key, Call] = {
     ("operations/<uuid:operation>/cancel/", "post"): Call({}, _queued),
     ("support/<uuid:support>/", "delete"): Call({}, _support),
     ("support/<uuid:support>/messages/", "post"): Call({"text": "Any news?"}, _support),
+    (f"{SERVICE}management/", "delete"): Call({}, _grant),
     (f"{SERVICE}plan/", "post"): Call(NOTE),
     (f"{SERVICE}move/plan/", "post"): Call(TO_STAGING),
     (f"{SERVICE}volume-backups/restore/plan/", "post"): Call({}, Company.back_up),
@@ -388,7 +398,7 @@ EXEMPT: dict[Key, str] = {
     (ORG, "delete"): "its clusters are removed first",
 }
 
-# Nothing below these paths touches a cluster or a service.
+# Nothing below these paths touches a cluster or a service, except a provider's actions: see tests/services/support.
 ELSEWHERE = (
     "auth/", "account/", "admin/", "invitations/", "service-accounts/", "alerts/", "mutes/", "channels/", "catalog/",
     "providers/", "rollouts/", "repositories/",

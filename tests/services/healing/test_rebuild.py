@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from anywhere.accounts.models import Role
 from anywhere.operations import runner
 from anywhere.operations.models import Operation
 from catalog.models import Version
@@ -13,6 +14,7 @@ from services.healing.operations import rebuild
 from services.healing.rules import members
 from services.policies.models import Policy
 from tests.services.healing.conftest import STORE
+from tests.support import factories
 from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.ci
@@ -47,6 +49,15 @@ def before(shop) -> list[str]:
     shop.practice.configure(fail="lost_disk")
     wait_for(signs)
     return claims(shop)
+
+
+def test_a_managing_provider_rebuilds_the_member(shop, before):
+    grant, engineer = factories.grant(shop.service), factories.user()
+    grant.provider.organization.memberships.create(user=engineer, role=Role.OPERATOR)
+    path = f"/api/v1/providers/{grant.provider.slug}/managed/{grant.pk}/actions/"
+    action = factories.client(engineer).post(path, {"action": "rebuild", "reason": "Its disk is lost."}).json()
+    assert ended(Operation.objects.get(pk=action["operation"])).state == "succeeded"
+    assert [claim in before for claim in claims(shop)] == [True, False]
 
 
 def test_the_policy_suggests_by_default_and_rebuilds_when_it_acts(shop, before):

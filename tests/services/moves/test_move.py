@@ -20,7 +20,8 @@ from services.backups.rules import jobs
 from services.core import extensions
 from services.core.actions import service_requests, succession, undo_requests
 from services.core.errors import SecondPrimary
-from services.core.models import Service
+from services.core.models import ManagementGrant, Service
+from services.core.selectors import grants
 from services.healing.models import Exemption
 from services.moves import errors, rules
 from services.moves.operations import failures, volumes
@@ -32,7 +33,7 @@ from tests.services.backups.jobs import post
 from tests.services.core.operations.conftest import Cell, Killed, work, world
 from tests.services.moves.two_clusters import cell, end, west
 from tests.services.standbys.pair import Pair
-from tests.support import fakes
+from tests.support import factories, fakes
 
 __all__ = ["cell", "west", "world"]
 pytestmark = [pytest.mark.ci, pytest.mark.django_db(transaction=True)]
@@ -89,6 +90,16 @@ def test_the_target_gets_the_copy_of_the_stopped_service_and_its_settings(world,
     assert world.cell.claims("db") == ["data-db-0"] and not VolumeBackup.objects.exists()
     observe()
     assert plan(world, new, world.cluster.name)["refusals"] == [f"db: {errors.data_there('db', world.cluster.name)}"]
+
+
+def test_a_providers_grant_follows_a_move_and_no_copy(world, db):
+    before = factories.grant(db, max_replicas=3, availability_targets={"*": 99.9})
+    for occasion in (Occasion.COPY, Occasion.RESTORE):
+        succession.inherit(db, factories.service(world.organization, package=db.package), occasion)
+    assert grants.active().get() == before
+    assert end(move(world, db)).state == "succeeded"
+    after = ManagementGrant.objects.get(ended_at=None)
+    assert (after.service.cluster.name, after.max_replicas, after.availability_targets) == ("west", 3, {"*": 99.9})
 
 
 def test_a_persons_value_beneath_a_policys_follows_with_mutes_and_exemptions(world, db):
