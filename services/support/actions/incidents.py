@@ -59,7 +59,7 @@ def _alerts_for_providers() -> dict[tuple[UUID, UUID], AlertRow]:
     """Return the open alerts that a provider can do something about, by (alert, grant)."""
     managed = grants.active().filter(IS_REAL_OR_OWN)
     rows = Alert.objects.filter(FOR_PROVIDER, state=AlertState.OPEN, service_id__in=managed.values("service"))
-    alerts = list(rows.values("id", "service_id", "code", "severity", "started_at"))
+    alerts: list[AlertRow] = list(rows.values("id", "service_id", "code", "severity", "started_at"))
     facts = managed.filter(service__in=[alert["service_id"] for alert in alerts]).values(
         "service_id",
         "provider_id",
