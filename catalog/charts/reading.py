@@ -28,6 +28,7 @@ from catalog.rules import (
     derived_domain,
     derived_form,
     documents,
+    encodings,
     icon,
     kube_versions,
     monitoring,
@@ -128,6 +129,7 @@ def read(data: bytes, definition: Mapping[str, Any] | None = None) -> Chart:
 
 def _read(archive: ChartFiles, definition: Mapping[str, Any] | None) -> Chart:
     has_definition = definition is not None or "package.yaml" in archive.files
+    garbled = encodings.check(archive.files) if "package.yaml" in archive.files else []
     repeated: list[str] = []  # the publisher of a third-party chart cannot fix it
     metadata = definitions.check_metadata(documents.load_metadata(archive.files["Chart.yaml"], repeated))
     values = documents.load_values(
@@ -167,7 +169,7 @@ def _read(archive: ChartFiles, definition: Mapping[str, Any] | None) -> Chart:
         secret_paths=secret_paths(schema),
         release_notes=release_notes.of_chart(metadata, archive.text("CHANGELOG.md")),
         examples=_examples(archive, has_definition),
-        findings=repeated + findings + wrong,
+        findings=garbled + repeated + findings + wrong,
         required=required,
     )
 
@@ -213,6 +215,10 @@ def _schema(
 def _schema_problem(raw: bytes) -> str:
     try:
         check_schema(json.loads(raw))
+    except json.JSONDecodeError as error:
+        return f"It is not JSON. Line {error.lineno}: {error.msg}."
+    except UnicodeDecodeError:
+        return "It is not UTF-8. Save it as UTF-8."
     except (ValueError, RecursionError) as exc:  # InvalidSchema is a ValueError
         return str(exc) if isinstance(exc, InvalidSchema) else "It is not JSON."
     return ""

@@ -14,6 +14,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from anywhere.lib import text_files
 from anywhere.lib.chart_archive import path_in_chart
 from catalog.rules.faults import ArchiveRefused
 
@@ -42,8 +43,13 @@ class ChartFiles:
     files: dict[str, bytes] = field(default_factory=dict, repr=False)
 
     def text(self, path: str) -> str:
-        """Return a file as text, or "" when it is not there."""
-        return self.files.get(path, b"").decode("utf-8", errors="replace").replace("\x00", "")
+        """Return a file as text with LF line ends, or "" when it is not there."""
+        data = self.files.get(path, b"")
+        try:
+            text = text_files.decode(data)
+        except text_files.NotText:
+            text = data.decode("utf-8", errors="replace")
+        return text_files.with_line_feeds(text).replace("\x00", "")
 
 
 @dataclass

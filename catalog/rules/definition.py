@@ -70,19 +70,19 @@ def check_metadata(metadata: Any) -> Mapping[str, Any]:
     name, version = metadata.get("name"), metadata.get("version")
     if not isinstance(name, str) or not NAME.match(name):
         raise ArchiveRefused(
-            "chart.name", "The chart's name is not lowercase letters, digits and dashes (at most 53 characters)."
+            "chart.name", "Chart.yaml: The name is not lowercase letters, digits and dashes (at most 53 characters)."
         )
     if not isinstance(version, str) or not is_version(version):
-        raise ArchiveRefused("chart.version", "The chart's version is not a semantic version such as 1.2.0.")
+        raise ArchiveRefused("chart.version", "Chart.yaml: The version is not a semantic version such as 1.2.0.")
     if (metadata.get("apiVersion") or "v1") not in ("v1", "v2"):
-        raise ArchiveRefused("chart.metadata", "The chart's apiVersion is neither v1 nor v2.")
+        raise ArchiveRefused("chart.metadata", "Chart.yaml: The apiVersion is neither v1 nor v2.")
     if metadata.get("type") == "library":
         raise ArchiveRefused("chart.library", "A library chart cannot be installed on its own.")
     if (metadata.get("type") or "application") != "application":
-        raise ArchiveRefused("chart.metadata", "The chart's type is neither application nor library.")
+        raise ArchiveRefused("chart.metadata", "Chart.yaml: The type is neither application nor library.")
     dependencies = metadata.get("dependencies", [])
     if not isinstance(dependencies, list) or not all(isinstance(entry, Mapping) for entry in dependencies):
-        raise ArchiveRefused("chart.metadata", "The chart's dependencies are not a list of maps.")
+        raise ArchiveRefused("chart.metadata", "Chart.yaml: The dependencies are not a list of maps.")
     return metadata
 
 
@@ -136,7 +136,7 @@ def with_hook_scripts(definition: Mapping[str, Any], archive: ChartFiles) -> dic
 
     def text_of(path: str) -> str:
         if not 0 < len((text := archive.text(path)).encode()) <= MAX_SCRIPT:
-            raise ArchiveRefused("package.invalid", f"The script {path} is missing, or larger than 60 000 bytes.")
+            raise ArchiveRefused("package.invalid", f"The script {path} is missing, empty or over 60 000 bytes.")
         return text
 
     copy = deepcopy(dict(definition))

@@ -6,6 +6,17 @@ import re
 
 SYMBOL_NAMES = {"_": "underscores", "-": "hyphens", ".": "dots"}
 RANGE_NAMES = {"a-z": "lowercase letters", "A-Z": "uppercase letters", "0-9": "digits"}
+SENTENCES = {  # for the formats of package.yaml that are no plain character class
+    r"^[^\n]*[.]$": "This has to be one line that ends with a period.",
+    "^https://": "This has to begin with https://.",
+    r"^plans/[a-z][a-z0-9-]*\.yaml$": "This has to be a file with a lowercase name, such as plans/small.yaml.",
+    "^[0-9]{1,9}(ms|s|m|h|d)$": "This has to be a duration such as 30s, 5m or 1d.",
+    "^[1-9][0-9]*(s|m|h)$": "This has to be a duration such as 30s, 5m or 1h.",
+    **{
+        rf"^[A-Za-z][A-Za-z0-9{signs}]*(\.[A-Za-z][A-Za-z0-9{signs}]*)*$": "This has to be a path such as image.tag."
+        for signs in ("", "_", "_-")
+    },
+}
 PLAIN = re.compile(r"^\^(?:\[([^\]\[^]+)\])?\[([^\]\[^]+)\](\*|\+|\{\d+,\d+\})\$$")
 
 
@@ -13,7 +24,7 @@ def describe_pattern(pattern: str) -> str:
     """Return a sentence such as "This takes lowercase letters and digits."; empty for an unsupported pattern."""
     found = PLAIN.match(pattern)
     if found is None:
-        return ""
+        return SENTENCES.get(pattern, "")
     first, rest = _character_names(found[1] or ""), _character_names(found[2])
     if not rest or (found[1] and not first):
         return ""

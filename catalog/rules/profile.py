@@ -187,7 +187,7 @@ class _Server:
             servers = {1: f"One {self.member}:", 3: f"Three {self.member}s, each"}.get(
                 count if isinstance(count, int) else 0, f"{count} {self.member}s, each"
             )
-            comment = re.match(r"#( .*)", self.archive.text(path))
+            comment = re.match(r"(?:---\s*\n)?#( .*\S)", self.archive.text(path))
             size = f"{_cores(cpu)}, {_amount(memory)} of memory, {_amount(disk)} of disk."
             summary = f"{servers} {size}{comment[1] if comment else ''}"
             yield {"name": name, "title": name.title(), "summary": summary, "values": path} | (

@@ -10,7 +10,7 @@ from typing import Any
 
 import yaml
 
-from anywhere.lib import chart_form, chart_monitoring, helm_yaml
+from anywhere.lib import chart_form, chart_monitoring, helm_yaml, text_files
 
 BEGIN, END = "<!-- values -->", "<!-- /values -->"
 USUAL_VALUES = "# The kit's defaults follow. They are generated: to change a block, move it above this line.\n"
@@ -27,8 +27,11 @@ def generated(chart: Path, charts: Path) -> dict[Path, str]:
     properties, files = form.get("properties", {}), {}
     if _map(chart / "package.yaml").get("profile") == "server":
         unwanted = [name for name, node in properties.items() if node is None]
-        text = _with_usual_values((chart / "values.yaml").read_text(), charts / "kit/defaults.yaml", unwanted)
-        files[chart / "values.yaml"], values = text, helm_yaml.load(text)
+        try:
+            text = _with_usual_values(_read(chart / "values.yaml"), charts / "kit/defaults.yaml", unwanted)
+            files[chart / "values.yaml"], values = text, helm_yaml.load(text)
+        except helm_yaml.BadYaml as error:
+            raise ValueError(f"{chart / 'values.yaml'}: {error}") from None
     else:
         values = _map(chart / "values.yaml")
     properties = chart_form.with_usual(properties, fields, values)
@@ -43,9 +46,16 @@ def generated(chart: Path, charts: Path) -> dict[Path, str]:
     return files
 
 
+def _read(file: Path) -> str:
+    try:
+        return text_files.with_line_feeds(text_files.decode(file.read_bytes()))
+    except text_files.NotText as error:
+        raise ValueError(f"{file}: {error}") from None
+
+
 def _map(file: Path) -> dict[str, Any]:
     try:
-        found = helm_yaml.load(file.read_text())
+        found = helm_yaml.load(_read(file))
     except helm_yaml.BadYaml as error:
         raise ValueError(f"{file}: {error}") from None
     if not isinstance(found, dict):
@@ -57,13 +67,13 @@ def _with_usual_values(text: str, defaults: Path, unwanted: Collection[str]) -> 
     """Return the hand-written part of values.yaml, followed by each top-level default that it does not have."""
     own = text.partition(USUAL_VALUES)[0].rstrip("\n")
     taken = {*(helm_yaml.load(own) or {}), *unwanted}
-    blocks = re.findall(r"(?m)^(\w+)(:.*\n(?: .*\n)*)", defaults.read_text())
+    blocks = re.findall(r"(?m)^(\w+)(:.*\n(?: .*\n)*)", _read(defaults))
     usual = "".join(name + rest for name, rest in blocks if name not in taken)
     return f"{own}\n\n{USUAL_VALUES}{usual}" if usual else f"{own}\n"
 
 
 def _with_table(readme: Path, table: str) -> str:
-    text = readme.read_text()
+    text = _read(readme)
     if BEGIN not in text or END not in text:
         raise ValueError(f"{readme} has no {BEGIN} … {END}, where the table of values goes")
     return f"{text.split(BEGIN)[0]}{BEGIN}\n{table}\n{END}{text.split(END)[1]}"

@@ -207,9 +207,11 @@ def _explained(error: yaml.YAMLError, text: str) -> BadYaml:
 
 
 def _hint(text: str, mark: Any) -> str:
-    """Return a hint about characters that look like a space: tabs and no-break spaces."""
+    """Return a hint about what copying leaves in a file: code fences, tabs and no-break spaces."""
     lines = text.splitlines()
     line = lines[mark.line] if mark.line < len(lines) else ""
+    if line.startswith("```"):
+        return " Remove the Markdown code fence."
     if line[: mark.column + 1].endswith("\t"):
         return " Indent with spaces, not with tabs."
     near = "".join(lines[max(mark.line - 1, 0) : mark.line + 1])

@@ -38,6 +38,11 @@ def decode(data: bytes) -> str:
         ) from None
 
 
+def with_line_feeds(text: str) -> str:
+    """Return a text with LF in place of the line ends of Windows and of old Macs."""
+    return text.replace("\r\n", "\n").replace("\r", "\n")
+
+
 def _unmarked(data: bytes) -> str:
     """Guess the encoding of text without a byte order mark: ASCII in UTF-16 has a zero in each pair of bytes."""
     start = data[:64]

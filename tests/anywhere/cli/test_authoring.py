@@ -12,6 +12,7 @@ from anywhere.cli.catalog.charts import archive
 from anywhere.cli.lib.errors import USAGE, CliError
 from anywhere.lib.installation import ROOT
 from catalog.charts import cache, reading
+from catalog.errors import InvalidPackage
 
 pytestmark = pytest.mark.ci
 
@@ -82,3 +83,31 @@ def test_a_mistake_in_a_source_is_named(courier, file, text, words):
     with pytest.raises(CliError) as refused:
         generate(courier)
     assert words in refused.value.detail
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+def test_sources_that_windows_has_saved_give_the_same_package(courier, encoding):
+    before = reading.read(archive(courier))
+    for name in ("Chart.yaml", "package.yaml", "form.yaml", "values.yaml", "README.md", "plans/small.yaml"):
+        (courier / name).write_text((courier / name).read_text(), encoding, newline="\r\n")
+    generate(courier)
+    assert reading.read(archive(courier)) == before
+
+
+@pytest.mark.parametrize(
+    ("file", "content", "cause"),
+    [
+        ("form.yaml", "# Größe".encode("cp1252"), "not UTF-8"),
+        (".helmignore", "# Müll".encode("cp1252"), "not UTF-8"),
+        ("values.yaml", b"```yaml\nreplicas: 1\n```\n", "code fence"),
+        ("files/verbs.sh", b"set -eu\r\n", "line ends"),
+        ("templates/server.yaml", "kind: Pod".encode("utf-16"), "UTF-16"),
+        ("package.yaml", b"{apiVersion: anywhere/v1, summary: A server}", "ends with a period"),
+    ],
+)
+def test_a_file_that_cannot_be_used_is_named_with_the_cause(courier, file, content, cause):
+    (courier / file).write_bytes(content)
+    with pytest.raises((CliError, InvalidPackage)) as refused:
+        generate(courier)
+        reading.read(archive(courier))
+    assert file in refused.value.detail and cause in refused.value.detail

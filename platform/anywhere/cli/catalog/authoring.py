@@ -32,7 +32,7 @@ def new(
         for source in sorted(path for path in STARTER.rglob("*") if path.is_file()):
             file = folder / source.relative_to(STARTER)
             file.parent.mkdir(exist_ok=True)
-            file.write_text(source.read_text().replace("STARTER", name))
+            file.write_bytes(source.read_bytes().replace(b"STARTER", name.encode()))
         for library in LIBRARIES:
             shutil.copytree(CHARTS / library, folder / "charts" / library, ignore=shutil.ignore_patterns("__pycache__"))
     except OSError as error:
@@ -52,9 +52,9 @@ def generate(chart: Annotated[Path, typer.Argument(help="The chart's folder.")] 
 def _generate(chart: Path) -> list[Path]:
     try:
         files = generated(chart, CHARTS)
-        changed = [file for file, text in files.items() if not file.is_file() or file.read_text() != text]
+        changed = [file for file, text in files.items() if not file.is_file() or file.read_bytes() != text.encode()]
         for file in changed:
-            file.write_text(files[file])
+            file.write_bytes(files[file].encode())
     except (OSError, ValueError) as error:
         raise errors.chart_not_written(str(chart), error) from None
     except (KeyError, TypeError, AttributeError) as error:

@@ -61,7 +61,10 @@ def _subchart_name(path: str, data: bytes) -> str:
 def _files(folder: Path) -> Iterator[tuple[str, Path]]:
     """Yield (path in the chart, file) for every file that .helmignore does not exclude."""
     ignore = folder / ".helmignore"
-    lines = text_files.decode(ignore.read_bytes()).splitlines() if ignore.is_file() else []
+    try:
+        lines = text_files.decode(ignore.read_bytes()).splitlines() if ignore.is_file() else []
+    except text_files.NotText as error:
+        raise errors.unreadable("The chart cannot be read", str(ignore), error) from None
     rules = [line.strip() for line in (*ALWAYS_IGNORED, *lines) if line.strip() and not line.lstrip().startswith("#")]
     waiting = [folder]
     while waiting:
