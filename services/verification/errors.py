@@ -103,6 +103,12 @@ def not_read(why: str) -> CheckFailed:
     return CheckFailed("not_read", "The ledger could not be read", why or "Its read printed no number.")
 
 
+def never_written(count: int) -> CheckFailed:
+    """Return the failure of a read that prints numbers which no check has written."""
+    detail = f"The ledger's read printed {count} of them. It must print only what the server has stored."
+    return CheckFailed("never_written", "Numbers were read that nobody wrote", detail)
+
+
 def writes_lost(lost: int) -> CheckFailed:
     """Return the failure of a service that lacks what it has acknowledged."""
     return CheckFailed("writes_lost", "Acknowledged writes were lost", f"The ledger's read lacks {lost} of them.")

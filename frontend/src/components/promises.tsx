@@ -12,7 +12,7 @@ export function Promises({ of }: { of: NonNullable<PackageCard['conformance']> }
           {promise}
         </span>
       ))}
-      <small className="dim">{[`Tested on the plan ${of.plan_title}.`, ...of.caveats].join(' ')}</small>
+      <small className="dim">{[`Tested by its provider on the plan ${of.plan_title}.`, ...of.caveats].join(' ')}</small>
     </div>
   )
 }

@@ -1,11 +1,12 @@
 """The conformance suite: the checks of a package's replicated plan, each while a ledger writes.
 
 It knows a package only by what that declares. A check passes if no acknowledged number is missing, of this check or an
-earlier one, and writes flow again.
+earlier one, none is read that nobody wrote, and writes flow again.
 """
 
 from __future__ import annotations
 
+import secrets
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -150,7 +151,10 @@ class Suite(Trial):
         """
         progress, job = check.progress, check.ledger
         if not progress.get("figures"):
-            job.start(max(self._acknowledged(self.parts), default=0) + ledger.GAP, not_on)
+            spans = self._spans()
+            highest = max((last for _, last in spans), default=0)
+            first = progress.once("first", lambda: highest + secrets.choice(ledger.GAPS))
+            job.start(first, not_on)
             job.require_writes("at the start")
             progress.once("disturbed", lambda: bool(disturb()))
             check.require_recovery()
@@ -158,9 +162,11 @@ class Suite(Trial):
             if earlier is None:
                 earlier = self._acknowledged([part for part in self.parts if part not in ("restore", "upgrade")])
             record, problems = job.stop(), [""]
+            spans.append((first, max((number for _, number in record), default=first)))
 
             def compared() -> dict[str, Any] | None:
                 stored, problems[0] = job.read()
+                progress.save("unwritten", ledger.count_unwritten(stored, spans))
                 return None if problems[0] else ledger.figures(record, earlier, stored)
 
             if not (found := progress.until("read", compared, READABLE_SECONDS, "Reading the ledger")):
@@ -168,8 +174,15 @@ class Suite(Trial):
             self.run.add_to_input(**{progress.step: ledger.as_ranges(number for _, number in record)})
             progress.save("figures", found)
         job.delete()
+        if unwritten := progress.get("unwritten"):
+            raise errors.never_written(unwritten)
         if (found := progress.get("figures"))["lost"]:
             raise errors.writes_lost(found["lost"])
+
+    def _spans(self) -> list[tuple[int, int]]:
+        """Return the first and the last acknowledged number of each check that has ended."""
+        written = {part: numbers for part in self.parts if (numbers := self._acknowledged([part]))}
+        return [(self._progress(part).get("first") or 0, max(numbers)) for part, numbers in written.items()]
 
     def _acknowledged(self, parts: list[str]) -> set[int]:
         return ledger.of_ranges(one for part in parts for one in self.run.input.get(f"{self.name}-{part}", ()))

@@ -15,7 +15,10 @@ from services.backups.rules.jobs import Mount, Object
 SCRIPT = files("services.verification.rules").joinpath("ledger.sh").read_text()
 LABEL, CONTAINER = "anywhere/ledger-of", "ledger"
 SILENCE_SECONDS = 10
-GAP = 1000  # between the numbers of two checks
+# A check begins at a random distance above the previous one, so that no read can guess its numbers. Those of all checks
+# stay below 2**31, which is the limit of Kafka's test producer and of some awks.
+GAPS = range(1_000_000, 150_000_000)
+UNACKNOWLEDGED = 100_000  # how far a writer may get beyond its last acknowledged number
 Record = Sequence[tuple[float, int]]  # when each number was acknowledged
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 
@@ -69,6 +72,11 @@ def figures(record: Record, earlier: Collection[int], stored: set[int]) -> dict[
     own = {number for _, number in record}
     pause = max((later - at for (at, _), (later, _) in pairwise(record)), default=0)
     return {"acknowledged": len(own), "lost": len((own | set(earlier)) - stored), "pause_seconds": round(pause, 1)}
+
+
+def count_unwritten(stored: Iterable[int], spans: Collection[tuple[int, int]]) -> int:
+    """Return how many numbers no writer can have stored. A span is a check's first and last acknowledged number."""
+    return sum(not any(first <= number <= last + UNACKNOWLEDGED for first, last in spans) for number in stored)
 
 
 def as_ranges(numbers: Iterable[int]) -> list[list[int]]:

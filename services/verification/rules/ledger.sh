@@ -60,5 +60,5 @@ stop)
   until [ -e "$here/stopped" ]; do sleep 0.2; done
   cat "$here/record"
   ;;
-read) exec sh -ec "$READ" ;;
+read) exec env FIRST=0 sh -ec "$READ" ;;
 esac

@@ -8,6 +8,7 @@ import subprocess
 
 import pytest
 
+from catalog.rules.conformance import CHECKS
 from services.verification.rules import ledger
 from tests.support.waiting import PATIENCE, wait_for
 
@@ -45,3 +46,14 @@ def test_the_figures_count_what_this_and_earlier_checks_have_lost():
     earlier = ledger.of_ranges(ledger.as_ranges([1, 2, 3, 5]))
     stored = ledger.numbers_of("number\n 1\n3\r\n5\n10\n12\n111\n(2 rows)\n")
     assert ledger.figures(record, earlier, stored) == {"acknowledged": 3, "lost": 2, "pause_seconds": 7.2}
+
+
+def test_a_write_without_an_acknowledgement_is_no_invention():
+    spans = [(5_000_000, 5_000_900), (70_000_000, 70_000_010)]
+    assert ledger.count_unwritten({5_000_000, 5_000_450, 5_001_200, 70_000_011}, spans) == 0
+    assert ledger.count_unwritten({1, 4_999_999, 6_000_000, 80_000_000}, spans) == 4
+
+
+def test_the_numbers_of_a_whole_suite_fit_a_32_bit_integer():
+    restarts_in_two_hours = 72_000  # each skips 100 numbers
+    assert len(CHECKS) * (ledger.GAPS.stop + 100 * restarts_in_two_hours) < 2**31

@@ -100,7 +100,7 @@ class LedgerCell(JobCell):
         self.killed.append(str(number))
         self.seconds += 40 if "slow" in self.flaws else 5
         if "forgetful" in self.flaws:
-            self.stored[f"{name}-binding"].discard(ledger.GAP)
+            self.stored[f"{name}-binding"].discard(min(self.stored[f"{name}-binding"]))
         if "ledger-dies" in self.flaws:
             self.objects = {key: one for key, one in self.objects.items() if key[1] != "Pod" or "ledger" not in key[3]}
 
@@ -136,6 +136,8 @@ class LedgerCell(JobCell):
                 self.seconds += 0.1
                 numbers.add(number)
                 record.append(f"{self.seconds:.2f} {number}")
+        if "invents" in self.flaws:
+            numbers = numbers | set(range(1, 20001))
         password = Service.objects.get(name=binding.removesuffix("-binding")).secrets["auth.password"]
         lines = {"count": [len(record)], "stop": record, "read": numbers, "errors": [f"refused {password}"]}[
             command[-1]
@@ -275,6 +277,7 @@ def test_what_cannot_be_checked_says_why_and_promises_nothing(world):
     ("flaw", "failing", "code"),
     [
         ("mute", "install", "no_writes"),
+        ("invents", "install", "never_written"),
         ("empty-export", "restore", "writes_lost"),
         ("keeps-password", "rotate", "not_rotated"),
         ("forgetful", "pod", "writes_lost"),

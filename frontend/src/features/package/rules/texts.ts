@@ -38,6 +38,6 @@ export const managementTexts = {
 
 export const conformanceTexts = {
   title: 'What was tested',
-  how: 'A client wrote throughout each check, and then looked for every write that was acknowledged.',
+  how: 'The provider’s own client wrote throughout each check, and then looked for every write that was acknowledged.',
   outcomes: { passed: 'Passed', failed: 'Failed', not_checked: 'Not checked' },
 }
