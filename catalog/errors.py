@@ -325,3 +325,16 @@ class TooManyJobs(ConflictFault):
 def too_many_jobs(most: int) -> TooManyJobs:
     """Return the error for exceeding the limit of trusted jobs."""
     return TooManyJobs(f"A provider trusts at most {most} jobs. Remove one.")
+
+
+class NotAnOlderVersion(UserFault):
+    """A security update names a first affected version that does not precede it."""
+
+    code = "package.not_an_older_version"
+    title = "The first affected version must be an older one"
+
+
+def not_an_older_version(given: str, version: str) -> UserFault:
+    """Return the error with the version that was given, and the security update."""
+    detail = f"The package has no version {given} before {version}."
+    return NotAnOlderVersion.of_field("affected_since", detail)

@@ -20,7 +20,8 @@ from catalog.rules.values import find, keys_of, overlay
 SORTS = {"name": ("title", "name"), "newest": ("-updated_at", "name"), "popular": ("-installs", "name")}
 MAX_NOTES = 50  # versions whose notes are shown at once
 VERSION_FIELDS = (
-    "version", "app_version", "created_at", "digest", "package", "state", "state_reason", "successor", "position"
+    "version", "app_version", "created_at", "digest", "package", "state", "state_reason", "successor", "position",
+    "security_notice", "affected_since",
 )  # fmt: skip
 LARGE_FIELDS = (
     "schema",

@@ -28,7 +28,7 @@ class OneVersion(ApiView):
         operation_id="packages_describe_version", request=shapes.DescribeVersionIn, responses=shapes.DescribedOut
     )
     def patch(self, request: ApiRequest, name: str, version: str) -> Response:
-        """List, deprecate or withdraw a version, or set its release notes. Requires an owner."""
+        """List, deprecate or withdraw a version, or set its security notice or release notes. Requires an owner."""
         package = access.get_own_package(request.user, name, to="own")
         row = access.get_version(request.user, package, version)
         return self.show(

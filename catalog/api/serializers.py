@@ -180,6 +180,8 @@ class VersionOut(Out):
     state = serializers.ChoiceField(choices=VersionState.choices)
     reason = serializers.CharField(source="state_reason", help_text="Why it was deprecated or withdrawn.")
     successor = serializers.CharField(help_text="The version or package to use in its place.")
+    security_notice = serializers.CharField(help_text="What it fixes, if it is a security update.")
+    affected_since = serializers.CharField(help_text="The oldest version with that flaw; empty for all older ones.")
     channels = serializers.SerializerMethodField()
 
     @extend_schema_field(serializers.ListField(child=serializers.CharField()))
@@ -487,11 +489,15 @@ class DescribedOut(PublishedOut):
 
 
 class DescribeVersionIn(In):
-    """Changes to a version's state or release notes. Omitted fields are unchanged."""
+    """Changes to a version's state, security notice or release notes. Omitted fields are unchanged."""
 
     state = serializers.ChoiceField(choices=VersionState.choices, required=False)
     reason = serializers.CharField(required=False, allow_blank=True, max_length=500)
     successor = serializers.CharField(required=False, allow_blank=True, max_length=100)
+    security_notice = serializers.CharField(
+        required=False, allow_blank=True, max_length=500, help_text="Marks a security update; empty removes the mark."
+    )
+    affected_since = serializers.CharField(required=False, allow_blank=True, max_length=60)
     release_notes = serializers.CharField(required=False, allow_blank=True, max_length=MAX_CHARACTERS)
 
 

@@ -198,6 +198,9 @@ class Version(Row):
     state_reason = models.CharField(max_length=500, blank=True, default="", db_default="")
     successor = models.CharField(max_length=100, blank=True, default="", db_default="")  # a version or a package
     release_notes = models.TextField(blank=True, default="", db_default="")  # Markdown
+    # Of a security update: what it fixes, and the oldest version with that flaw ("" if all older ones have it).
+    security_notice = models.CharField(max_length=500, blank=True, default="", db_default="")
+    affected_since = models.CharField(max_length=60, blank=True, default="", db_default="")
     reach = models.JSONField(null=True)  # how to connect to a service, derived from the rendered chart
     corrections = models.JSONField(null=True)  # for this and later versions; null: inherited from the previous one
     corrected = models.JSONField(null=True)  # {by, since, unfit}: the corrections applied to this version

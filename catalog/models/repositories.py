@@ -98,6 +98,8 @@ class ListedVersion(models.Model):
     # Attributes shared with `Version`, so that one list can show both.
     state_reason = ""
     successor = ""
+    security_notice = ""
+    affected_since = ""
 
     def __str__(self) -> str:
         return f"{self.name} {self.version}"

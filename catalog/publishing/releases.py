@@ -68,7 +68,7 @@ def order_versions(package: Package) -> None:
 
 @transaction.atomic
 def describe_version(version: Version, actor: User | None, description: dict[str, Any]) -> Version:
-    """Update any of a version's state, reason, successor and release_notes, and return the version.
+    """Update any of a version's state, reason, successor, security notice and release notes, and return the version.
 
     Raise StateNotPossible for an invalid state transition, and ReasonMissing for a withdrawal without a reason.
     """
@@ -94,7 +94,23 @@ def describe_version(version: Version, actor: User | None, description: dict[str
         order_versions(package)
         detail = {"version": row.version, "before": before, "state": state.value, "reason": row.state_reason}
         write_audit(package.provider.organization, actor, "package.describe_version", package, detail)
+    if before in UNLISTED and state == VersionState.WITHDRAWN:  # it was never announced, and must not be now
+        description = {**description, "security_notice": ""}
+    _mark_security_update(package, row, actor, description)
     return row
+
+
+def _mark_security_update(package: Package, version: Version, actor: User | None, description: dict[str, Any]) -> None:
+    notice = description.get("security_notice", version.security_notice)
+    since = description.get("affected_since", version.affected_since) if notice else ""
+    if (notice, since) == (version.security_notice, version.affected_since):
+        return
+    if since and not package.versions.filter(version=since, position__lt=version.position).exists():
+        raise errors.not_an_older_version(since, version.version)
+    version.security_notice, version.affected_since = notice, since
+    version.save(update_fields=["security_notice", "affected_since"])
+    detail = {"version": version.version, "security_notice": notice, "affected_since": since}
+    write_audit(package.provider.organization, actor, "package.describe_version", package, detail)
 
 
 @transaction.atomic

@@ -11,5 +11,5 @@ class RolloutsConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def ready(self) -> None:
-        """Register the alert source for rollouts, and the update policy."""
-        from services.rollouts import observations, policy  # noqa: F401
+        """Register the alert sources for rollouts and versions, and the update policy."""
+        from services.rollouts import observations, policy, version_alerts  # noqa: F401

@@ -16,7 +16,7 @@ WATCH_MINUTES = 15  # the default of an update policy
 
 
 class RolloutState(models.TextChoices):
-    """The state of a rollout. Only a running rollout offers its version and begins upgrades."""
+    """The state of a rollout. It begins upgrades while it is running, and once it is done for those that it skipped."""
 
     RUNNING = "running"
     PAUSED = "paused"
@@ -25,7 +25,7 @@ class RolloutState(models.TextChoices):
 
 
 class StopReason(models.TextChoices):
-    """Why a rollout was stopped."""
+    """Why a rollout was stopped, or why one that is done no longer catches up."""
 
     FAILURES = "failures"
     PERSON = "person"
@@ -50,6 +50,8 @@ class Rollout(Row):
     stop_reason = models.CharField(max_length=10, choices=StopReason.choices, blank=True)
     ended_at = models.DateTimeField(null=True, blank=True)
     total = models.PositiveIntegerField(null=True, blank=True)  # number of targeted services, set when it ends
+    broken_first = models.BooleanField(default=False, db_default=False)
+    is_catching_up = models.BooleanField(default=False, db_default=False)  # it is done, and has skipped services
 
     class Meta:
         constraints = [
@@ -85,6 +87,7 @@ class OfferState(models.TextChoices):
     LEFT = "left"
 
 
+WAITING = (OfferState.OFFERED, OfferState.REFUSED)
 UNDER_WAY = (OfferState.UPGRADING, OfferState.WATCHED)
 
 

@@ -18,7 +18,6 @@ ALERT_FOR = timedelta(days=7)
 def stopped_rollouts(known: Known, now: datetime) -> Iterator[Observation]:
     """Yield the rollouts that were stopped by failures, until the version is withdrawn or another rollout begins."""
     rows = selectors.rollouts().filter(
-        state=RolloutState.STOPPED,
         stop_reason=StopReason.FAILURES,
         ended_at__gt=now - ALERT_FOR,
         version__state=VersionState.LISTED,
@@ -38,6 +37,9 @@ def _observation(row: Rollout) -> Observation:
     tally = selectors.tally(row)
     failed = tally.states["failed"]
     causes = "; ".join(f"{one['title']} ({one['count']})" for one in tally.causes if one["state"] == "failed")
+    effect = "Nobody is offered the version any more."
+    if row.state == RolloutState.DONE:
+        effect = "Skipped services no longer catch up, but the version is still offered to everybody."
     return Observation(
         row.package.provider.organization_id,
         f"{PREFIX}{row.pk}",
@@ -45,7 +47,7 @@ def _observation(row: Rollout) -> Observation:
         severity="critical",
         code="rollout.stopped",
         title=f"The rollout of {row.package.title} {row.version.version} stopped after {failed} failures"[:200],
-        detail=f"{causes}. Nobody is offered the version any more."[:1000],
+        detail=f"{causes}. {effect}"[:1000],
         next="Withdraw the version, or publish a corrected one and roll that out.",
         package=row.package.name,
     )

@@ -18,6 +18,7 @@ from catalog.models import Package, Provider, Version
 from catalog.rules import versions
 from catalog.rules.values import find
 from catalog.selectors import LARGE_FIELDS
+from services.approvals.selectors import guard_of_changes
 from services.backups import selectors as backups
 from services.backups.applications import database_of
 from services.backups.errors import database_not_backed_up
@@ -25,12 +26,15 @@ from services.core.models import ManagementGrant, Revision, Service, ServiceStat
 from services.core.rules.procedures import procedures
 from services.core.rules.providers.causes import title_of
 from services.core.selectors.effective_values import merged_values
+from services.core.selectors.grants import grant_of
+from services.core.selectors.provider_counts import is_counted
 from services.policies.models import Policy
 from services.policies.selectors import operations
 from services.rollouts.models import (
     ACTIVE,
     POLICY_KIND,
     UNDER_WAY,
+    WAITING,
     WATCH_MINUTES,
     Offer,
     OfferState,
@@ -66,7 +70,12 @@ def _is_newest(version: Version, latest: Version | None) -> bool:
 
 def audience(version: Version) -> QuerySet[Service]:
     """Return the services that have an older version and are to be offered this one."""
-    return Service.objects.filter(_target_filter(version, is_for_everybody(version)))
+    return Service.objects.filter(_target_filter(version, is_for_everybody(version)), is_trial=False)
+
+
+def waiting_offers(rollout: Rollout) -> QuerySet[Offer]:
+    """Return the offers of the services that the rollout has reached, and that are still to get its version."""
+    return rollout.offers.filter(state__in=WAITING, service__in=audience(rollout.version))
 
 
 def _target_filter(version: Version, for_everybody: bool) -> Q:
@@ -94,7 +103,8 @@ class Tally:
 def tallies(offers: QuerySet[Offer]) -> dict[UUID, Tally]:
     """Return the tally of each rollout that has any of these offers; the most frequent cause comes first."""
     found: dict[UUID, Tally] = defaultdict(Tally)
-    rows = offers.order_by().values("rollout_id", "state", "cause").annotate(count=Count("pk"))
+    counted = offers.filter(is_counted("service__"))
+    rows = counted.order_by().values("rollout_id", "state", "cause").annotate(count=Count("pk"))
     for row in sorted(rows, key=lambda row: (-row["count"], row["cause"])):
         tally, state = found[row["rollout_id"]], row["state"]
         tally.states[state] += row["count"]
@@ -114,7 +124,7 @@ def count_eligible_services(rollout: Rollout, known: Tally | None = None) -> int
     if rollout.total is not None:
         return rollout.total
     offers = sum((known or tally(rollout)).states.values())
-    return offers + audience(rollout.version).exclude(offers__rollout=rollout).count()
+    return offers + audience(rollout.version).filter(is_counted()).exclude(offers__rollout=rollout).count()
 
 
 def eligible_counts(provider: Provider, known: Mapping[UUID, Tally]) -> dict[UUID, int]:
@@ -125,7 +135,7 @@ def eligible_counts(provider: Provider, known: Mapping[UUID, Tally]) -> dict[UUI
     for rollout in active:
         of_package[rollout.package_id] = rollout.pk
         meant |= _target_filter(rollout.version, _is_newest(rollout.version, rollout.package.latest))
-    rows = Service.objects.filter(meant).exclude(offers__rollout__in=of_package.values()).order_by()
+    rows = Service.objects.filter(meant, is_counted()).exclude(offers__rollout__in=of_package.values()).order_by()
     awaited = dict(rows.values_list("package").annotate(Count("pk")))
     return {
         pk: sum(known.get(pk, Tally()).states.values()) + awaited.get(package, 0) for package, pk in of_package.items()
@@ -184,10 +194,18 @@ def updates(service: Service) -> dict[str, Any]:
     """Return a service's update settings, and the outcome of the last update by a rollout or by its policy."""
     policy = update_policies().filter(service=service).first()
     shown = {"policy": policy, "backup": backup_summary(service), "last": _last_update(service) or _last_offer(service)}
+    shown["managed"] = _managed_updates(service)
     if policy is None:
         return shown | _update_choice(service)
     policy.service = service
     return {**shown, **policy.spec, "automatic": True, "allowed_by": None, "problem": _problem(policy)}
+
+
+def _managed_updates(service: Service) -> dict[str, Any] | None:
+    if (grant := grant_of(service)) is None:
+        return None
+    needs_approval = guard_of_changes(service) is not None
+    return {"provider": grant.provider.name, "window": maintenance_window(grant), "needs_approval": needs_approval}
 
 
 def _problem(policy: Policy) -> str:
@@ -218,6 +236,12 @@ def may_change(user: User | None, service: Service) -> bool:
     limit = access.limit_of(user, service.organization_id)
     is_in_reach = limit is None or limit.covers(service.cluster_id, service.namespace)
     return is_in_reach and access.may(user, service.organization_id, "change")
+
+
+def may_act_for(user: User, provider: Provider) -> bool:
+    """Return whether the person may still update the services that a provider manages."""
+    organization = provider.organization_id
+    return access.may(user, organization, "change") and access.limit_of(user, organization) is None
 
 
 def _last_update(service: Service) -> dict[str, Any] | None:

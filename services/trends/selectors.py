@@ -32,7 +32,7 @@ def of_portal(now: datetime) -> dict[str, Any]:
     removed = clusters.filter(state=ClusterState.REMOVED).annotate(
         ended_at=Coalesce(_first("remove", "cluster", "pk"), "created_at")
     )
-    services = Service.objects.filter(state__in=(ServiceState.PRESENT, ServiceState.UNINSTALLED))
+    services = Service.objects.filter(is_trial=False, state__in=(ServiceState.PRESENT, ServiceState.UNINSTALLED))
     uninstalled = services.filter(state=ServiceState.UNINSTALLED).annotate(
         ended_at=Coalesce(_first("uninstall", "service", "pk"), _first("remove", "cluster", "cluster"), "created_at")
     )

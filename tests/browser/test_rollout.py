@@ -35,7 +35,7 @@ def api(portal: Portal) -> Iterator[Api]:
 
 
 def services(api: Api) -> list[dict[str, Any]]:
-    found: list[dict[str, Any]] = api.call("GET", "organizations/beta/services/?limit=100")["results"]
+    found: list[dict[str, Any]] = api.call("GET", "organizations/acme/services/?limit=100")["results"]
     return found
 
 
@@ -47,17 +47,16 @@ def start(api: Api, version: str, *stages: int) -> str:
 
 def changes(api: Api) -> list[dict[str, Any]]:
     """Return every change of a service that was ever requested."""
-    found = api.call("GET", "organizations/beta/operations/?limit=200")["results"]
+    found = api.call("GET", "organizations/acme/operations/?limit=200")["results"]
     return [one for one in found if one["kind"] == "change"]
 
 
 def test_a_bad_version_stops_and_a_good_one_reaches_all(portal: Portal, api: Api) -> None:
-    acme, beta = api.organization("acme"), api.organization("beta")
+    acme = api.organization("acme")  # only a provider's own practice services count
     api.call("POST", "providers/", {"organization": acme, "slug": "acme", "name": "Acme"})
     publish(api, "1.0.0", "nginx:1", hold=False)
-    api.call("POST", "catalog/packages/shop/share/", {})
-    cluster = api.practice(beta, "try")
-    installs = [api.install(beta, "shop", f"shop-{number}", cluster, "default") for number in range(SERVICES)]
+    cluster = api.practice(acme, "try")
+    installs = [api.install(acme, "shop", f"shop-{number}", cluster, "default") for number in range(SERVICES)]
     for install in installs:
         assert api.finished(install, 300)["state"] == "succeeded"
     wait_for(lambda: all(s["health"]["verdict"] == "healthy" for s in services(api)), "20 healthy services", 120)
@@ -78,8 +77,8 @@ def test_a_bad_version_stops_and_a_good_one_reaches_all(portal: Portal, api: Api
     wait_for(lambda: all(s["health"]["verdict"] == "healthy" for s in services(api)), "20 healthy services", 180)
     assert len(changes(api)) == 3
     assert [s["update"] for s in services(api)] == [None] * SERVICES
-    told = wait_for(lambda: api.call("GET", f"organizations/{acme}/alerts/")["results"], "the notice", 240)
-    assert told[0]["code"] == "rollout.stopped"
+    alerts = f"organizations/{acme}/alerts/"
+    wait_for(lambda: "rollout.stopped" in [a["code"] for a in api.call("GET", alerts)["results"]], "the alert", 240)
 
     publish(api, "2.0.1", "nginx:2")
     body = {"package": "shop", "version": "2.0.1", "stages": [25, 100], "watch_minutes": 1, "max_failures": 20}

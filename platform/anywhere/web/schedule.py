@@ -31,6 +31,7 @@ BEAT_SCHEDULE = {
     "record-usage": {"task": "metering.record", "schedule": Every(60.0)},
     "forget-old-usage": {"task": "metering.forget_old_usage", "schedule": Every(3600.0)},
     "forget-old-history": {"task": "services.forget_old_history", "schedule": Every(3600.0)},
+    "catch-up-rollouts": {"task": "rollouts.catch_up", "schedule": Every(30.0)},
     "advance-rollouts": {"task": "rollouts.advance", "schedule": Every(5.0)},
     "sweep-policies": {"task": "policies.sweep", "schedule": Every(15.0)},
     "sweep-runs": {"task": "runs.sweep", "schedule": Every(15.0)},

@@ -28,6 +28,7 @@ class ProviderInstallOut(Out):
     cause = serializers.SerializerMethodField()
     since = serializers.DateTimeField(source="health_since", allow_null=True)
     cloud = serializers.CharField(allow_null=True, help_text="The kind of cluster, such as EKS; null when not known.")
+    is_simulated = serializers.BooleanField(help_text="It is on a practice cluster.")
     installed_at = serializers.DateTimeField(source="created_at")
 
     def get_cause(self, service: Service) -> str:

@@ -23,23 +23,25 @@ from catalog.models import Package, Provider, Version, VersionState
 from services.core.models import Revision, Service
 from services.core.rules.providers.causes import title_of
 from services.core.rules.providers.version_history import versions_at
+from services.core.selectors.provider_counts import is_counted
 
 WEEKS = 12
 MAX_EXPORTED = 50_000
 HEADER = (
-    "organization", "package", "version", "version_state", "newest", "health", "cause", "since", "cloud", "installed_at"
+    "organization", "package", "version", "version_state", "newest", "health", "cause", "since", "cloud",
+    "installed_at", "simulated",
 )  # fmt: skip
 
 
 def installs(provider: Provider, package: str = "", version: str = "", is_affected: bool = False) -> QuerySet[Service]:
     """Return the installs of the provider's packages, visible columns only; `is_affected`: withdrawn versions only."""
-    rows = Service.objects.filter(package__provider=provider, state="present")
+    rows = Service.objects.filter(is_trial=False, package__provider=provider, state="present")
     rows = rows.filter(package__name=package) if package else rows
     rows = rows.filter(version__version=version) if version else rows
     rows = rows.filter(version__state=VersionState.WITHDRAWN) if is_affected else rows
     return (
         rows.select_related("organization", "package__latest", "version")
-        .annotate(cloud=KeyTextTransform("platform", "cluster__inventory"))
+        .annotate(cloud=KeyTextTransform("platform", "cluster__inventory"), is_simulated=F("cluster__is_practice"))
         .only(
             "created_at",
             "verdict",
@@ -72,7 +74,7 @@ def _rows(found: QuerySet[Service]) -> Iterator[tuple[object, ...]]:
         created = format_time(row.created_at, numeric_offset=True)
         yield (
             row.organization.slug, row.package.name, row.version.version, row.version.state, newest, row.verdict,
-            cause(row), since, row.cloud or "", created,  # type: ignore[attr-defined]
+            cause(row), since, row.cloud or "", created, "yes" if row.is_simulated else "no",  # type: ignore[attr-defined]
         )  # fmt: skip
 
 
@@ -102,6 +104,7 @@ def applied(provider: Provider, moments: Sequence[datetime]) -> QuerySet[Revisio
     week = Case(*(When(created_at__lte=moment, then=number) for number, moment in enumerate(moments)))
     return (
         Revision.objects.filter(service__package__provider=provider, created_at__lte=moments[-1])
+        .filter(is_counted("service__"))
         .exclude(status="failed")
         .exclude(service__in=gone)
         .exclude(Q(service__state="scratch") | Q(kind="recover"))

@@ -14,6 +14,7 @@ from anywhere.operations.models import Operation
 from catalog.models import Package, Provider, Version
 from services.core.models import WORST_FIRST, Service, Stack, Verdict
 from services.core.rules.providers.causes import title_of
+from services.core.selectors.provider_counts import is_counted, is_real_or_own
 
 
 def packages(provider: Provider) -> QuerySet[Package]:
@@ -25,13 +26,13 @@ def packages(provider: Provider) -> QuerySet[Package]:
 def provider_packages(provider: Provider, shown: Iterable[Package]) -> list[dict[str, Any]]:
     """Return a row for each given package: installs by version with their health, and failed operations by cause."""
     shown = list(shown)
-    present = Service.objects.filter(package__in=shown, state="present")
+    present = Service.objects.filter(is_counted(), package__in=shown, state="present")
     by_version = present.values("package_id", "version__version", "verdict").annotate(count=Count("pk"))
     versions: dict[Any, dict[str, dict[str, int]]] = {}
     for row in by_version:
         health = versions.setdefault(row["package_id"], {}).setdefault(row["version__version"], {})
         health[row["verdict"]] = row["count"]
-    installed = Stack.objects.filter(package__in=shown, state="present")
+    installed = Stack.objects.filter(is_real_or_own(), package__in=shown, state="present")
     worst = Min("services__severity", filter=Q(services__state="present"))
     for package_id, version, severity in installed.annotate(worst=worst).values_list(
         "package_id", "version__version", "worst"
@@ -82,8 +83,8 @@ def _failed_operations(
         *(Subquery(kind.objects.filter(pk=OuterRef("subject_id")).values("package_id")[:1]) for kind in kinds)
     )
     own = Q()
-    for kind in kinds:
-        own |= Q(subject_id__in=kind.objects.filter(package__in=shown).exclude(state="scratch").values("pk"))
+    for counted in (Service.objects.filter(is_counted()), Stack.objects.filter(is_real_or_own())):
+        own |= Q(subject_id__in=counted.filter(package__in=shown).exclude(state="scratch").values("pk"))
     rows = (
         Operation.objects.filter(
             own,

@@ -17,13 +17,15 @@ from catalog.publishing import releases
 from services.core.models import Service
 from services.rollouts import errors, selectors
 from services.rollouts.actions import policy_updates, upgrades
-from services.rollouts.models import ACTIVE, OfferState, Rollout, RolloutState, StopReason
+from services.rollouts.models import ACTIVE, WAITING, Offer, OfferState, Rollout, RolloutState, StopReason
 
 ALL = 100
 
 
 @transaction.atomic
-def start(version: Version, user: User, stages: Sequence[int], watch: timedelta, max_failures: int) -> Rollout:
+def start(
+    version: Version, user: User, stages: Sequence[int], watch: timedelta, max_failures: int, broken_first: bool = False
+) -> Rollout:
     """Start and return a rollout; also list the version if it is not listed yet.
 
     Raise CannotRollOut, which says why, or RolloutInProgress.
@@ -40,9 +42,9 @@ def start(version: Version, user: User, stages: Sequence[int], watch: timedelta,
         raise errors.offered_to_nobody(version.version)
     rollout = Rollout.objects.create(
         package=version.package, version=version, started_by=user, stages=list(stages), stage_since=timezone.now(),
-        watch_seconds=round(watch.total_seconds()), max_failures=max_failures,
+        watch_seconds=round(watch.total_seconds()), max_failures=max_failures, broken_first=broken_first,
     )  # fmt: skip
-    _record(rollout, user, "rollout.start", stages=list(stages), max_failures=max_failures)
+    _record(rollout, user, "rollout.start", stages=list(stages), max_failures=max_failures, broken_first=broken_first)
     return rollout
 
 
@@ -94,7 +96,7 @@ def continue_rollout(rollout: Rollout, user: User) -> Rollout:
     row = _locked(rollout, RolloutState.PAUSED)
     row.state = RolloutState.RUNNING
     row.save(update_fields=["state"])
-    waiting = row.offers.filter(state__in=(OfferState.OFFERED, OfferState.REFUSED)).values("service")
+    waiting = row.offers.filter(state__in=WAITING).values("service")
     Service.objects.filter(pk__in=waiting).update(staged=row.version)
     policy_updates.wake(staged=row.version)
     _record(row, user, "rollout.continue")
@@ -140,13 +142,29 @@ def end(rollout: Rollout, reason: StopReason, user: User | None = None) -> None:
 
 
 def finish(rollout: Rollout) -> None:
-    """Mark a locked rollout as done: from now on its version is the newest for everybody."""
+    """Mark a locked rollout as done: from now on its version is the newest for everybody, and the skipped catch up.
+
+    The simulated services of other organizations, which are in no stage, are among those.
+    """
+    unreached = selectors.audience(rollout.version).exclude(offers__rollout=rollout).values_list("pk", flat=True)
+    Offer.objects.bulk_create(Offer(rollout=rollout, service_id=pk) for pk in unreached)
+    rollout.is_catching_up = selectors.waiting_offers(rollout).exists()
     rollout.state, rollout.ended_at = RolloutState.DONE, timezone.now()
     rollout.total = selectors.count_eligible_services(rollout)
-    rollout.save(update_fields=["state", "ended_at", "total"])
+    rollout.save(update_fields=["state", "ended_at", "total", "is_catching_up"])
     releases.set_staged(rollout.version, False)
     _withdraw_offers(rollout)
     _record(rollout, None, "rollout.finish")
+
+
+def end_catching_up(rollout: Rollout, *, by_failures: bool = False) -> None:
+    """Let a locked rollout that is done begin no more upgrades. Its version stays offered."""
+    rollout.is_catching_up = False
+    if by_failures:
+        rollout.stop_reason, rollout.ended_at = StopReason.FAILURES, timezone.now()
+        _record(rollout, None, "rollout.stop", reason=StopReason.FAILURES.value)
+    rollout.save(update_fields=["is_catching_up", "stop_reason", "ended_at"])
+    announce(rollout)
 
 
 def _withdraw_offers(rollout: Rollout) -> None:

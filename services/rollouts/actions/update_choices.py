@@ -16,7 +16,7 @@ from anywhere.operations import changes
 from services.core.models import Service
 from services.policies.actions import policies
 from services.rollouts import selectors
-from services.rollouts.actions.upgrades import PERMISSIONS_LOST
+from services.rollouts.actions import upgrades
 from services.rollouts.models import POLICY_KIND, WATCH_MINUTES, Offer, OfferState, UpdateChoice
 from services.rollouts.rules.levels import ROLLOUTS
 
@@ -39,7 +39,7 @@ def choose_updates(
     else:
         UpdateChoice.objects.filter(service=service).delete()
     if automatic:
-        lost = Offer.objects.filter(service=service, state=OfferState.REFUSED, cause=PERMISSIONS_LOST)
+        lost = Offer.objects.filter(service=service, state=OfferState.REFUSED, cause__in=upgrades.NOT_PERMITTED)
         lost.update(state=OfferState.OFFERED, cause="")
     if is_policy and policy:
         policies.change(policy, user, spec)

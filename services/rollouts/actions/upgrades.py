@@ -1,4 +1,7 @@
-"""The upgrades that the portal begins and rolls back automatically, as the person who allowed it."""
+"""The upgrades that the portal begins and rolls back automatically.
+
+They run as the customer's person who allowed them, or under a grant as the provider's person who started the rollout.
+"""
 
 from __future__ import annotations
 
@@ -10,14 +13,22 @@ from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
 from anywhere.lib.errors import AppError
 from anywhere.operations.models import ACTIVE, Operation
-from services.core.actions.service_requests import request_change, request_rollback
-from services.core.models import Service, ServiceState
+from services.approvals.selectors import guard_of_changes
+from services.core.actions import grants
+from services.core.actions.service_requests import UPKEEP_SUBJECT, request_change, request_rollback
+from services.core.models import ProviderAction, Revision, Service, ServiceState, Verdict
+from services.core.selectors.grants import grant_of
 from services.rollouts import selectors
 from services.rollouts.actions import policy_updates, update_steps
 from services.rollouts.models import Offer, OfferState, Rollout, UpdateChoice
+from services.rollouts.rules import windows
 from services.rollouts.targets import Target
 
 PERMISSIONS_LOST = "rollout.rights_lost"
+STARTER_PERMISSIONS_LOST = "rollout.starter_rights_lost"
+NEEDS_APPROVAL = "rollout.needs_approval"
+NOT_PERMITTED = (PERMISSIONS_LOST, STARTER_PERMISSIONS_LOST, NEEDS_APPROVAL)
+SUBJECTS = ("service", UPKEEP_SUBJECT, "backups", "access")  # of the operations that work on a service
 
 
 def begin(offer: Offer, rollout: Rollout) -> None:
@@ -27,7 +38,7 @@ def begin(offer: Offer, rollout: Rollout) -> None:
     """
     service = _locked(offer)
     choice = UpdateChoice.objects.select_related("allowed_by").filter(service=service).first()
-    if service.state != ServiceState.PRESENT or _is_busy(service) or service.suspension or choice is None:
+    if not _can_upgrade(service, rollout) or choice is None:
         return
     user = choice.allowed_by
     if user is None or not selectors.may_change(user, service):
@@ -41,15 +52,40 @@ def begin(offer: Offer, rollout: Rollout) -> None:
         offer.operation = None
         _refuse(offer, refusal.code)
         return
-    offer.state, offer.is_automatic, offer.was_healthy = OfferState.UPGRADING, True, True
-    offer.save()
+    _mark_begun(offer, service)
+
+
+def begin_for_provider(offer: Offer, rollout: Rollout, now: datetime) -> None:
+    """Begin the upgrade of a managed service as its provider's action, or record why that was refused."""
+    service = _locked(offer)
+    grant, user = grant_of(service), rollout.started_by
+    if grant is None or not _can_upgrade(service, rollout):
+        return
+    if not windows.is_open(selectors.maintenance_window(grant), now):
+        return
+    if user is None or not selectors.may_act_for(user, grant.provider):
+        _refuse(offer, STARTER_PERMISSIONS_LOST)
+        return
+    if guard_of_changes(service):
+        _refuse(offer, NEEDS_APPROVAL)
+        return
+    try:
+        with transaction.atomic():
+            operation = request_change(service, user, {"version": rollout.version})
+            grants.check_sizes(grant, service)
+            grants.record_action(grant, user, "update", f"Rollout of version {rollout.version.version}", operation)
+    except AppError as refusal:
+        _refuse(offer, refusal.code)
+        return
+    offer.operation = operation
+    _mark_begun(offer, service)
 
 
 def begin_for_policy(offer: Offer, rollout: Rollout, now: datetime) -> None:
     """Begin the update that the service's policy has cleared, if it still would. The policy watches and rolls back."""
     service = _locked(offer)
     policy = selectors.update_policies().filter(service=service).first()
-    if service.state != ServiceState.PRESENT or _is_busy(service) or policy is None:
+    if not _can_upgrade(service, rollout) or policy is None:
         return
     policy.service = service
     if (update_steps.next_step(policy, now).memory or {}).get("cleared") != str(rollout.version_id):
@@ -58,7 +94,12 @@ def begin_for_policy(offer: Offer, rollout: Rollout, now: datetime) -> None:
     target = Target(rollout.version.version, row=rollout.version)
     offer.operation = policy_updates.request_update(service, policy, target)
     policy_updates.record(service, now, update_steps.reason_for(service, target), offer.operation)
-    offer.state, offer.is_automatic, offer.was_healthy = OfferState.UPGRADING, True, True
+    _mark_begun(offer, service)
+
+
+def _mark_begun(offer: Offer, service: Service) -> None:
+    offer.state, offer.is_automatic, offer.cause = OfferState.UPGRADING, True, ""
+    offer.was_healthy = service.verdict == Verdict.HEALTHY
     offer.save()
 
 
@@ -76,14 +117,28 @@ def roll_back(offer: Offer, rollout: Rollout) -> None:
     is_changed_by_customer = service.version_id != rollout.version_id or selectors.is_touched(service, offer.operation)
     revision = selectors.revision_before(service, rollout.version_id)
     user = offer.operation.requested_by if offer.operation else None
-    if is_changed_by_customer or revision is None or user is None or not selectors.may_change(user, service):
+    if is_changed_by_customer or revision is None or user is None:
         return
     try:
         with transaction.atomic():
-            offer.rollback = request_rollback(service, user, revision.number)
-            _write_audit(service, user, "service.automatic_rollback", revision.version.version, offer.rollback)
+            if ProviderAction.objects.filter(operation=offer.operation).exists():
+                offer.rollback = _roll_back_for_provider(service, user, revision, rollout)
+            elif selectors.may_change(user, service):
+                offer.rollback = request_rollback(service, user, revision.number)
+                _write_audit(service, user, "service.automatic_rollback", revision.version.version, offer.rollback)
     except AppError:
         offer.rollback = None  # the page of the service says what can be done
+
+
+def _roll_back_for_provider(service: Service, user: User, revision: Revision, rollout: Rollout) -> Operation | None:
+    """Return the rollback, if the provider may still act. It is a repair, so it does not wait for the window."""
+    grant = grant_of(service)
+    if grant is None or not selectors.may_act_for(user, grant.provider) or guard_of_changes(service):
+        return None
+    operation = request_rollback(service, user, revision.number)
+    reason = f"The update to version {rollout.version.version} did not succeed"
+    grants.record_action(grant, user, "rollback", reason, operation)
+    return operation
 
 
 def _locked(offer: Offer) -> Service:
@@ -91,8 +146,12 @@ def _locked(offer: Offer) -> Service:
     return rows.defer("operation__input_blob").select_for_update(of=("self",)).get(pk=offer.service_id)
 
 
-def _is_busy(service: Service) -> bool:
-    return service.operation is not None and service.operation.state in ACTIVE
+def _can_upgrade(service: Service, rollout: Rollout) -> bool:
+    """Return whether the locked service is running, idle, and still on an older version."""
+    if service.state != ServiceState.PRESENT or service.suspension:
+        return False
+    is_busy = Operation.objects.filter(subject_type__in=SUBJECTS, subject_id=service.pk, state__in=ACTIVE).exists()
+    return not is_busy and service.version.position < rollout.version.position
 
 
 def _write_audit(service: Service, user: User, action: str, version: str, operation: Operation) -> None:

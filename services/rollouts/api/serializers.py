@@ -39,6 +39,9 @@ class StartRolloutIn(In):
         default=MAX_FAILURES, min_value=1, max_value=MOST_FAILURES,
         help_text="The rollout stops at this many failures. Concurrent upgrades are limited to the failures remaining.",
     )  # fmt: skip
+    broken_first = serializers.BooleanField(
+        default=False, help_text="Failed and degraded services join the first stage, and are upgraded before the rest."
+    )
 
     def validate_stages(self, value: list[int]) -> list[int]:
         """Return the percentages if they are strictly increasing and end with 100."""
@@ -78,6 +81,8 @@ class RolloutOut(Out):
     stage_since = serializers.DateTimeField()
     watch_minutes = serializers.SerializerMethodField()
     max_failures = serializers.IntegerField()
+    broken_first = serializers.BooleanField()
+    is_catching_up = serializers.BooleanField(help_text="It is done, and still upgrades the services that it skipped.")
     started_by = serializers.CharField(source="started_by.email", default=None, allow_null=True)
     created_at = serializers.DateTimeField()
     ended_at = serializers.DateTimeField(allow_null=True)
@@ -168,6 +173,14 @@ class LastOfferOut(Out):
     revision = serializers.IntegerField(allow_null=True, help_text="The revision to roll back to, when it failed.")
 
 
+class ManagedUpdatesOut(Out):
+    """How the provider that manages the service installs its rollouts, unless the service has its own setting."""
+
+    provider = serializers.CharField()
+    window = UpdateWindowOut(allow_null=True)
+    needs_approval = serializers.BooleanField(help_text="Rollouts skip it, as its changes need a second person.")
+
+
 class UpdatesOut(Out):
     """How the service gets its updates."""
 
@@ -183,4 +196,5 @@ class UpdatesOut(Out):
     problem = serializers.CharField(
         allow_blank=True, help_text="Why automatic updates are not installed although they are allowed."
     )
+    managed = ManagedUpdatesOut(allow_null=True)
     last = LastOfferOut(allow_null=True)

@@ -43,7 +43,9 @@ class Rollouts(ApiView):
         package = catalog.get_own_package(request.user, f"{provider.slug}/{name}", to="own")
         version = catalog.get_version(request.user, package, body["version"])
         watch = timedelta(minutes=body["watch_minutes"])
-        rollout = steering.start(version, request.user, body["stages"], watch, body["max_failures"])
+        rollout = steering.start(
+            version, request.user, body["stages"], watch, body["max_failures"], body["broken_first"]
+        )
         return self.show(RolloutOut, rollout, status=201)
 
 

@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from uuid import UUID
 
 from django.db import transaction
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Q
 from django.utils import timezone
 
 from anywhere.clusters import practice
@@ -18,14 +18,16 @@ from anywhere.operations import changes
 from anywhere.operations.models import State
 from catalog.models import VersionState
 from services.core.models import Service, ServiceState, Verdict
-from services.policies.selectors import pauses
+from services.core.selectors.provider_counts import is_real_or_own
 from services.rollouts import selectors
 from services.rollouts.actions import policy_updates, steering, upgrades
-from services.rollouts.models import UNDER_WAY, Offer, OfferState, Rollout, RolloutState, StopReason
-from services.rollouts.rules import progress, shares, windows
+from services.rollouts.models import UNDER_WAY, WAITING, Offer, OfferState, Rollout, RolloutState, StopReason
+from services.rollouts.operations import automatic_upgrades
+from services.rollouts.rules import progress, shares
 from services.rollouts.rules.outcomes import STOPPED, UpgradeObservation, UpgradeOutcome, assess
 from services.rollouts.rules.progress import NextStep
 
+SIMULATED_AT_ONCE = 3
 LARGE = tuple(
     f"service__{name}"
     for name in ("values", "secrets_blob", "rendered_secrets_blob", "objects_seen", "binding", "data_kept")
@@ -38,6 +40,11 @@ def unfinished() -> list[UUID]:
     return list(rows.order_by("pk").distinct().values_list("pk", flat=True))
 
 
+def catching_up() -> list[UUID]:
+    """Return the rollouts that are done, and have skipped services."""
+    return list(Rollout.objects.filter(is_catching_up=True).order_by("pk").values_list("pk", flat=True))
+
+
 @transaction.atomic
 def advance(id: UUID, now: datetime) -> None:
     """Bring a rollout up to date, unless another worker is doing it."""
@@ -48,12 +55,14 @@ def advance(id: UUID, now: datetime) -> None:
     _advance(rollout, now)
     if (rollout.stage, selectors.tally(rollout)) != before:
         steering.announce(rollout)
-        changed = rollout.offers.filter(changed_at__gte=started)
-        changes.announce("service", list(changed.values_list("service__organization", "service")))
+    if changed := list(rollout.offers.filter(changed_at__gte=started).values_list("service__organization", "service")):
+        changes.announce("service", changed)
 
 
 def _advance(rollout: Rollout, now: datetime) -> None:
     _follow(rollout, now)
+    if rollout.is_catching_up:
+        _catch_up(rollout, now)
     if rollout.state != RolloutState.RUNNING:
         return
     if rollout.version.state != VersionState.LISTED:
@@ -69,7 +78,7 @@ def _advance(rollout: Rollout, now: datetime) -> None:
 
 def _follow(rollout: Rollout, now: datetime) -> None:
     """Record the outcomes of the upgrades, including upgrades that people began themselves."""
-    waiting = Q(state__in=(OfferState.OFFERED, OfferState.REFUSED))
+    waiting = Q(state__in=WAITING)
     upgraded = Q(service__version=rollout.version_id)
     newer = Q(service__version__position__gt=rollout.version.position)
     rollout.offers.filter(waiting & (newer | ~Q(service__state=ServiceState.PRESENT))).update(state=OfferState.LEFT)
@@ -87,7 +96,8 @@ def _follow_one(offer: Offer, rollout: Rollout, now: datetime) -> None:
     before = offer.state
     seen = _seen(offer, rollout)
     outcome, cause = assess(seen, now, timedelta(seconds=rollout.watch_seconds))
-    if outcome == UpgradeOutcome.FAILED and practice.is_set_to_fail(offer.service.cluster):
+    is_excused = seen.is_repair and not rollout.broken_first  # nobody has claimed that the version repairs it
+    if outcome == UpgradeOutcome.FAILED and (is_excused or practice.is_set_to_fail(offer.service.cluster)):
         outcome, cause = UpgradeOutcome.LEFT, ""
     offer.state, offer.cause = OfferState(outcome.value), cause[:60]
     if offer.is_automatic and (outcome == UpgradeOutcome.FAILED or seen.operation == State.FAILED):
@@ -114,19 +124,25 @@ def _seen(offer: Offer, rollout: Rollout) -> UpgradeObservation:
         since=service.health_since,
         cause=service.health_code,
         is_touched=selectors.is_touched(service, operation),
+        is_repair=offer.is_automatic and not offer.was_healthy,
     )
 
 
 def _reach_stage(rollout: Rollout) -> None:
     """Offer the version to the services of the current stage that have no offer yet.
 
-    Services in the state `left` say nothing about the version, so other services replace them.
+    Services in the state `left` say nothing about the version, so other services replace them. With `broken_first`,
+    the broken services join whichever stage it is.
     """
     states = dict(rollout.offers.values_list("service_id", "state"))
     left = {pk for pk, state in states.items() if state == OfferState.LEFT}
-    older = dict(selectors.audience(rollout.version).values_list("pk", "verdict"))
-    services = (states.keys() | older.keys()) - left
-    new = [pk for pk in shares.chosen(rollout.pk, services, rollout.percent) if pk not in states]
+    audience = selectors.audience(rollout.version).filter(is_real_or_own())
+    health = list(audience.values_list("pk", "verdict", "health_code"))
+    older = {pk: verdict for pk, verdict, _ in health}
+    reached = set(shares.chosen(rollout.pk, (states.keys() | older.keys()) - left, rollout.percent))
+    if rollout.broken_first:
+        reached |= {pk for pk, verdict, code in health if automatic_upgrades.is_repairable(verdict, code)}
+    new = reached - states.keys()
     Offer.objects.bulk_create(
         Offer(rollout=rollout, service_id=pk, was_healthy=older[pk] == Verdict.HEALTHY) for pk in new
     )
@@ -138,42 +154,26 @@ def _reach_stage(rollout: Rollout) -> None:
 def _begin_upgrades(rollout: Rollout, now: datetime) -> int:
     """Begin as many automatic upgrades as the failure limit allows, and return how many the stage still waits for.
 
-    Only healthy services are upgraded automatically. A service whose update window is closed delays only the last
-    stage. One with an update policy takes part once that has cleared the version, and is awaited while the policy
-    decides or backs up; one that is paused does not take part.
+    While all slots are taken the stage waits anyway, so nothing is read.
     """
-    policies, version = selectors.update_policies().filter(stopped_at=None), str(rollout.version_id)
-    takes_part = Q(service__in=policies.filter(memory__cleared=version).values("service"))
-    takes_part |= Q(service__update_choice__isnull=False)
-    is_coming = Q(next_at__lte=now) | Q(pending__isnull=False)
-    coming = policies.filter(is_coming | Q(memory__wanted=version) if rollout.is_last_stage else is_coming)
-    rows = rollout.offers.filter(
-        ~Exists(pauses(OuterRef("service__organization"), OuterRef("service__cluster"))),
-        state=OfferState.OFFERED,
-        service__in=selectors.audience(rollout.version),
-        service__verdict=Verdict.HEALTHY,
-    )
-    later = rows.filter(service__in=coming.values("service")).exclude(takes_part).count()
-    waiting = list(rows.filter(takes_part).select_related("service__update_choice").defer(*LARGE))
-    ready = [
-        offer for offer in waiting if _has_policy(offer) or windows.is_open(offer.service.update_choice.window, now)
-    ]
-    free = progress.free_slots(rollout.max_failures, selectors.tally(rollout).counts())
-    begun = 0
-    for offer in ready:
-        if begun >= free:
-            break
-        if _has_policy(offer):
-            upgrades.begin_for_policy(offer, rollout, now)
-        else:
-            upgrades.begin(offer, rollout)
-        begun += offer.state == OfferState.UPGRADING
-    awaited = waiting if rollout.is_last_stage else ready
-    return later + sum(offer.state == OfferState.OFFERED for offer in awaited)
+    slots = progress.free_slots(rollout.max_failures, selectors.tally(rollout).counts())
+    return automatic_upgrades.begin(rollout, is_real_or_own("service__"), slots, now) if slots else 0
 
 
-def _has_policy(offer: Offer) -> bool:
-    return not hasattr(offer.service, "update_choice")
+def _catch_up(rollout: Rollout, now: datetime) -> None:
+    """Upgrade the services that a finished rollout has skipped. Simulated ones take no slot from the others."""
+    under_way = rollout.offers.filter(state__in=UNDER_WAY)
+    is_repeated = Rollout.objects.filter(version=rollout.version_id, created_at__gt=rollout.created_at).exists()
+    is_needed = under_way.exists() or selectors.waiting_offers(rollout).exists()
+    if selectors.tally(rollout).states["failed"] >= rollout.max_failures:
+        steering.end_catching_up(rollout, by_failures=True)
+    elif is_repeated or not is_needed or rollout.version.state != VersionState.LISTED:
+        steering.end_catching_up(rollout)
+    else:
+        _begin_upgrades(rollout, now)
+        is_simulated = ~is_real_or_own("service__")
+        slots = SIMULATED_AT_ONCE - under_way.filter(is_simulated, state=OfferState.UPGRADING).count()
+        automatic_upgrades.begin(rollout, is_simulated, slots, now)
 
 
 def _take_step(rollout: Rollout, awaited: int, now: datetime) -> None:

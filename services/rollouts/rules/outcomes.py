@@ -41,6 +41,7 @@ class UpgradeObservation:
     since: datetime | None = None
     cause: str = ""
     is_touched: bool = False  # another operation was requested on the service since the upgrade
+    is_repair: bool = False  # the portal upgraded it because it was broken
 
 
 def assess(seen: UpgradeObservation, now: datetime, watch: timedelta) -> tuple[UpgradeOutcome, str]:
@@ -49,7 +50,7 @@ def assess(seen: UpgradeObservation, now: datetime, watch: timedelta) -> tuple[U
     The upgrade failed if its operation failed, or if a previously healthy service stays failed or degraded for a while.
     A service that is neither working nor failed or degraded is watched for twice the watch time, then counts as `left`.
     So does an upgrade whose preflight or backup failed, since nothing was changed in the cluster, and a service that is
-    failed or degraded after somebody ran another operation on it.
+    failed or degraded after somebody ran another operation on it. A repair has the watch time to take effect.
     """
     if seen.operation == "failed" and seen.error.startswith(("preflight.", NO_BACKUP)):
         return UpgradeOutcome.LEFT, ""
@@ -59,7 +60,8 @@ def assess(seen: UpgradeObservation, now: datetime, watch: timedelta) -> tuple[U
         return UpgradeOutcome.LEFT, ""
     if seen.finished_at is None:
         return UpgradeOutcome.UPGRADING, ""
-    is_sick = seen.was_healthy and seen.verdict in UNHEALTHY
+    is_expected_healthy = seen.was_healthy or (seen.is_repair and now - seen.finished_at >= watch)
+    is_sick = is_expected_healthy and seen.verdict in UNHEALTHY
     if is_sick and seen.is_touched:
         return UpgradeOutcome.LEFT, ""
     if is_sick and now - max(seen.finished_at, seen.since or seen.finished_at) >= UNHEALTHY_FOR:
@@ -67,7 +69,7 @@ def assess(seen: UpgradeObservation, now: datetime, watch: timedelta) -> tuple[U
     watched = now - seen.finished_at
     if watched < watch or is_sick:
         return UpgradeOutcome.WATCHED, ""
-    if not seen.was_healthy or seen.verdict in WORKING:
+    if not is_expected_healthy or seen.verdict in WORKING:
         return UpgradeOutcome.WORKS, ""
     return (UpgradeOutcome.LEFT if watched >= 2 * watch else UpgradeOutcome.WATCHED), ""
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from datetime import datetime, timedelta
 from uuid import UUID
 
@@ -20,29 +19,13 @@ from services.rollouts import selectors, tasks
 from services.rollouts.actions import steering
 from services.rollouts.actions.update_choices import choose_updates
 from services.rollouts.errors import offered_to_nobody
-from services.rollouts.models import Offer, Rollout
+from services.rollouts.models import Offer
 from services.rollouts.observations import stopped_rollouts
 from services.rollouts.operations.advance import advance, unfinished
 from services.watcher.change_feed import WATCHERS
-from tests.services.rollouts.world import WATCH, World
+from tests.services.rollouts.world import WATCH, World, fail, succeed, until_it_ends
 
 pytestmark = [pytest.mark.ci, pytest.mark.django_db]
-
-
-def succeed(operation: Operation) -> None:
-    operation.state = "succeeded"
-
-
-def fail(operation: Operation) -> None:
-    operation.state = "succeeded" if operation.kind == "rollback" else "failed"
-    operation.error = {"code": "image.not_found", "title": "The image secret-name was not found"}
-
-
-def until_it_ends(world: World, rollout: Rollout, end: Callable[[Operation], None], turns: int = 200) -> Rollout:
-    for _ in range(turns):
-        if world.turn(rollout, end, 3).ended_at:
-            break
-    return rollout
 
 
 def test_an_upgrade_that_a_cluster_refuses_is_rolled_back_and_not_counted_as_a_failure() -> None:

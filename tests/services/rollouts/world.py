@@ -51,8 +51,8 @@ class World:
         facts = {"digest": "1" * 64, "position": 9, "definition": DEFINITION}
         return Version.objects.create(package=self.package, version=version, **(facts | fields))
 
-    def start(self, *stages: int, max_failures: int = 3) -> Rollout:
-        return steering.start(self.new, self.publisher, stages or (5, 25, 100), WATCH, max_failures)
+    def start(self, *stages: int, max_failures: int = 3, broken_first: bool = False) -> Rollout:
+        return steering.start(self.new, self.publisher, stages or (5, 25, 100), WATCH, max_failures, broken_first)
 
     def offered(self) -> int:
         rows = Service.objects.select_related("package__latest", "channel__version", "staged", "version")
@@ -71,3 +71,19 @@ class World:
         self.now += timedelta(minutes=minutes)
         rollout.refresh_from_db()
         return rollout
+
+
+def succeed(operation: Operation) -> None:
+    operation.state = "succeeded"
+
+
+def fail(operation: Operation) -> None:
+    operation.state = "succeeded" if operation.kind == "rollback" else "failed"
+    operation.error = {"code": "image.not_found", "title": "The image secret-name was not found"}
+
+
+def until_it_ends(world: World, rollout: Rollout, end: Callable[[Operation], None], turns: int = 200) -> Rollout:
+    for _ in range(turns):
+        if world.turn(rollout, end, 3).ended_at:
+            break
+    return rollout

@@ -13,8 +13,9 @@ import { Moment } from '../../components/time'
 import { count } from '../../lib/format'
 import { packageQuery } from '../../lib/packages'
 import { providerPackagesQuery } from '../../lib/providers'
+import { OfferCard } from '../support'
 import { ChannelsCard } from './components/channels-card'
-import { NotesDialog, StateDialog, type VersionState } from './components/version-dialogs'
+import { NotesDialog, SecurityDialog, StateDialog, type VersionState } from './components/version-dialogs'
 import { VisibilityCard } from './components/visibility-card'
 
 /** The version state transitions that the portal allows. */
@@ -27,7 +28,7 @@ const next: Record<PackageVersion['state'], VersionState[]> = {
 }
 const verbs: Record<VersionState, string> = { listed: 'List', deprecated: 'Deprecate', withdrawn: 'Withdraw' }
 
-type Opened = { version: PackageVersion; step: VersionState | 'notes' }
+type Opened = { version: PackageVersion; step: VersionState | 'notes' | 'security' }
 
 function VersionRow({
   provider,
@@ -48,6 +49,7 @@ function VersionRow({
       danger: step === 'withdrawn',
       onSelect: () => onOpen({ version, step }),
     })),
+    { label: 'Security update…', onSelect: () => onOpen({ version, step: 'security' }) },
     { label: 'Release notes…', onSelect: () => onOpen({ version, step: 'notes' }) },
   ]
   const params = { provider, package: name, version: version.version }
@@ -66,6 +68,7 @@ function VersionRow({
       </td>
       <td data-m="State">
         <span className={`tag${version.state === 'listed' ? '' : ' warn'}`}>{version.state}</span>{' '}
+        {version.security_notice && <span className="tag">security update</span>}{' '}
         <span className="small dim break">
           {version.reason}
           {version.successor && ` Use ${version.successor}.`}
@@ -135,10 +138,14 @@ function Ready({ item, provider }: { item: Package; provider: string }): ReactEl
       </section>
       <ChannelsCard item={item} reference={reference} />
       <VisibilityCard item={item} reference={reference} message={entry?.message ?? ''} />
+      {item.kind === 'package' && <OfferCard item={item} provider={provider} />}
       {opened?.step === 'notes' && (
         <NotesDialog reference={reference} version={opened.version.version} onClose={() => setOpened(null)} />
       )}
-      {opened && opened.step !== 'notes' && (
+      {opened?.step === 'security' && (
+        <SecurityDialog reference={reference} version={opened.version} onClose={() => setOpened(null)} />
+      )}
+      {opened && opened.step !== 'notes' && opened.step !== 'security' && (
         <StateDialog
           reference={reference}
           version={opened.version}

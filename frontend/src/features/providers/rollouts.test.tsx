@@ -18,6 +18,8 @@ const rollout: Rollout = {
   stage_since: '2026-12-24T09:00:00Z',
   watch_minutes: 30,
   max_failures: 3,
+  broken_first: false,
+  is_catching_up: false,
   started_by: 'mira@tern.example',
   created_at: '2026-12-24T08:00:00Z',
   ended_at: null,
@@ -100,6 +102,7 @@ test('a version is rolled out; a refusal is shown', async () => {
     stages: [10, 100],
     watch_minutes: 30,
     max_failures: 3,
+    broken_first: false,
   })
   expect(await violations()).toEqual([])
 })

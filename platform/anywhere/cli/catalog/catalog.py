@@ -9,8 +9,8 @@ import typer
 from rich.text import Text
 
 from anywhere.cli.catalog import authoring, corrections, releases, shares
-from anywhere.cli.lib import output
-from anywhere.cli.lib.client import package_address
+from anywhere.cli.lib import output, prices
+from anywhere.cli.lib.client import package_address, reference_of
 from anywhere.cli.lib.completion import PackageName
 from anywhere.cli.lib.session import connected
 
@@ -18,6 +18,7 @@ PACKAGES = "catalog/packages/"
 app = typer.Typer(no_args_is_help=True)
 for command in (releases.offer, releases.deprecate, releases.withdraw, releases.promote, releases.notes):
     app.command(command.__name__)(command)
+app.command("security-update")(releases.security_update)
 app.command("correct")(corrections.correct)
 app.command("new")(authoring.new)
 app.command("generate")(authoring.generate)
@@ -113,6 +114,7 @@ def show(
         for p in found["plans"]
     ]  # fmt: skip
     output.table(("PLAN", "CPU", "MEMORY", "STORAGE", ""), rows, "It has no plans.")
+    prices.of_plans(client, reference_of(found), version)
     for member in found["members"]:
         bound = f", bound to {', '.join(member['bound_to'])}" if member["bound_to"] else ""
         output.out.print(f"Installs {member['title']}: {member['package']} {member['version']}{bound}")
@@ -127,7 +129,7 @@ def show(
 
 
 def _show_conformance(result: dict) -> None:
-    tested = f"Tested on the plan {result['plan']} on {result['tested_at'][:10]}"
+    tested = f"Tested by its provider on the plan {result['plan']} on {result['tested_at'][:10]}"
     output.out.print(Text(" ".join([f"{tested}: {_promises(result) or 'it promises nothing'}.", *result["caveats"]])))
     rows = [
         (one["title"], one["outcome"].replace("_", " "), one["acknowledged"], one["lost"],
@@ -145,7 +147,9 @@ def _tested(card: dict) -> str:
     result = card.get("conformance")
     if not result:
         return ""
-    promised = [f"Tested on the plan {result['plan']}: {_promises(result)}."] if result["promises"] else []
+    promised = (
+        [f"Tested by its provider on the plan {result['plan']}: {_promises(result)}."] if result["promises"] else []
+    )
     return " ".join(["", *promised, *result["caveats"]])
 
 

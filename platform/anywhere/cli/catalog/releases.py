@@ -29,7 +29,8 @@ def _describe(package: str, version: str, **changes: str | None) -> None:
 def version_text(version: dict[str, Any]) -> str:
     """Format a version with its channels, state, and the publisher's reason and successor."""
     state, channels = version.get("state", "listed"), version.get("channels") or []
-    beside = ", ".join([*channels, *([state] if state != "listed" else [])])
+    marks = ["security update"] if version.get("security_notice") else []
+    beside = ", ".join([*channels, *([state] if state != "listed" else []), *marks])
     text = version["version"] + (f" ({beside})" if beside else "")
     reason = f": {version['reason']}" if version.get("reason") else ""
     if not version.get("successor"):
@@ -58,8 +59,21 @@ def withdraw(
     reason: Annotated[str, typer.Option(help="The reason; those who have it installed see it.")],
     use: Successor = None,
 ) -> None:
-    """Stop new installs of a version. Services that run it keep it, and show what to do."""
+    """Stop new installs of a version. Services that run it keep it, and their organizations get an alert."""
     _describe(package, version, state="withdrawn", successor=use, reason=reason)
+
+
+def security_update(
+    package: PackageName,
+    version: Version,
+    fixes: Annotated[str, typer.Option(help="What it fixes; everybody who is affected reads this.")] = "",
+    since: Annotated[str | None, typer.Option(help="The oldest affected version; at first, all older ones.")] = None,
+    clear: Annotated[bool, typer.Option("--clear", help="Remove the mark, which resolves the alerts.")] = False,
+) -> None:
+    """Mark a version as a security update. Everybody who runs an affected version gets an alert."""
+    if bool(fixes.strip()) == clear:
+        raise typer.BadParameter("Specify either --fixes or --clear.")
+    _describe(package, version, security_notice=fixes, affected_since=since)
 
 
 def promote(

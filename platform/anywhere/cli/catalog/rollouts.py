@@ -27,6 +27,9 @@ def start(
     stages: Annotated[str, typer.Option(help="Percent of the services that have an older version.")] = "5,25,100",
     watch: Annotated[str, typer.Option(help="How long each service and stage is watched, such as 30m or 8h.")] = "30m",
     failures: Annotated[int, typer.Option(help="This many failures stop it.")] = 3,
+    broken_first: Annotated[
+        bool, typer.Option("--broken-first", help="Upgrade failed and degraded services before the others.")
+    ] = False,
 ) -> None:
     """Offer a version to a growing share of the services. It stops automatically when upgrades fail."""
     length = times.length(watch)
@@ -37,6 +40,7 @@ def start(
     client = connected()
     body: dict[str, Any] = {"package": package, "version": version, "stages": [int(one) for one in stages.split(",")]}
     body |= {"watch_minutes": round(length.total_seconds() / 60), "max_failures": failures}
+    body |= {"broken_first": True} if broken_first else {}
     _show(client.post(f"providers/{_provider(client, package)}/rollouts/", body))
 
 
@@ -60,6 +64,8 @@ def _show(rollout: dict[str, Any]) -> None:
         output.document(rollout)
         return
     output.out.print(Text(f"{rollout['title']} {rollout['version']}: {state_text(rollout)}"), soft_wrap=True)
+    if rollout.get("broken_first"):
+        output.out.print("Broken services go first.")
     shown = [f"{number} {state}" for state, number in rollout["services"].items() if number]
     output.out.print(f"Of {rollout['total']} services: {', '.join(shown) or 'none reached yet'}.")
     for cause in rollout["causes"]:
@@ -70,7 +76,11 @@ def state_text(rollout: dict[str, Any]) -> str:
     """Return the state of a rollout in words."""
     if rollout["state"] in ACTIVE:
         return stage_text(rollout["state"], rollout["stages"][rollout["stage"]])
-    return STOP_TEXTS.get(rollout["stop_reason"], OFFERED_TO_ALL if rollout["state"] == "done" else rollout["state"])
+    if rollout["state"] != "done":
+        return STOP_TEXTS.get(rollout["stop_reason"], "stopped")
+    if rollout["stop_reason"]:
+        return f"{OFFERED_TO_ALL}; catching up was stopped by failures"
+    return f"{OFFERED_TO_ALL}; skipped services catch up" if rollout.get("is_catching_up") else OFFERED_TO_ALL
 
 
 def stage_text(state: str, percent: int) -> str:

@@ -84,11 +84,23 @@ def _level_and_watch(level: Level | None, watch: str) -> dict[str, Any]:
     return given
 
 
+def _hours_text(hours: dict[str, Any] | None) -> str:
+    return f" on {', '.join(hours['days'])} {hours['from']}-{hours['to']} {hours['time_zone']}" if hours else ""
+
+
+def _managed_text(managed: dict[str, Any]) -> str:
+    if managed["needs_approval"]:
+        return f"{managed['provider']} manages it. Rollouts skip it, because each update needs a second person."
+    when = _hours_text(managed["window"])
+    return f"{managed['provider']} manages it, and installs the versions that it rolls out{when}."
+
+
 def _updates_text(found: dict[str, Any]) -> str:
+    if not found["automatic"] and found.get("managed"):
+        return _managed_text(found["managed"])
     if not found["automatic"]:
         return "You are notified of updates; nothing is installed automatically."
-    hours = found["window"]
-    when = f" on {', '.join(hours['days'])} {hours['from']}-{hours['to']} {hours['time_zone']}" if hours else ""
+    when = _hours_text(found["window"])
     who = "" if found.get("policy") else f", as {found['allowed_by'] or 'nobody'}"
     problem = f" {found['problem']}" if found["problem"] else ""
     return f"{WHICH[found.get('level') or 'rollouts']} are installed automatically{when}{who}.{problem}"

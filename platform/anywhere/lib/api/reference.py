@@ -49,6 +49,8 @@ MEANINGS = {
     "package.inconsistent": "package.yaml does not match the chart's values, schema or plans, or contradicts itself.",
     "release.field_conflict": "Server-side apply found a field that another field manager owns.",
     "release.not_found": "The Helm release or revision does not exist.",
+    "advisory.security_update": "A security update fixes a version that the organization runs.",
+    "advisory.withdrawn": "The organization runs a version that its provider has withdrawn.",
     "rollout.stopped": "A rollout was stopped because too many upgrades failed.",
     "stack.invalid": "The file of a stack is invalid; the detail says why.",
     "support.waiting": "A support request waits for the provider's answer.",

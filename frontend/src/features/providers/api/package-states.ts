@@ -10,6 +10,8 @@ export interface VersionDescription {
   state?: PackageVersion['state']
   reason?: string
   successor?: string
+  security_notice?: string
+  affected_since?: string
   release_notes?: string
 }
 

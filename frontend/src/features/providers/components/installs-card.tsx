@@ -73,7 +73,9 @@ export function InstallsCard({ provider }: { provider: string }): ReactElement {
                       <Verdict verdict={row.verdict}>{verdictLabels[row.verdict]}</Verdict>
                       {row.cause && <div className="small dim">{row.cause}</div>}
                     </td>
-                    <td data-l="Cloud">{row.cloud || 'unknown'}</td>
+                    <td data-l="Cloud">
+                      {row.is_simulated ? <span className="tag">simulated</span> : row.cloud || 'unknown'}
+                    </td>
                     <td data-l="Installed">
                       <TimeAgo at={row.installed_at} />
                     </td>
@@ -81,6 +83,9 @@ export function InstallsCard({ provider }: { provider: string }): ReactElement {
                 ))}
               </tbody>
             </table>
+            {page.results.some((row) => row.is_simulated) && (
+              <p className="pad dim small">Simulated installs of other organizations do not count for a version.</p>
+            )}
             {page.next && <p className="pad dim small">These are the newest 100. The export has all of them.</p>}
           </>
         )}

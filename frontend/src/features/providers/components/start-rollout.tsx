@@ -35,6 +35,7 @@ export function StartRolloutDialog({ provider, onClose }: { provider: string; on
         stages,
         watch_minutes: Number(text('watch_minutes')),
         max_failures: Number(text('max_failures')),
+        broken_first: data.has('broken_first'),
       },
       { onSuccess: onClose },
     )
@@ -102,6 +103,16 @@ export function StartRolloutDialog({ provider, onClose }: { provider: string; on
                 help="The rollout stops at this count. The number remaining also limits concurrent automatic upgrades."
                 errors={problem?.fields.max_failures}
               />
+              <div className="field">
+                <label className="row">
+                  <input type="checkbox" name="broken_first" aria-describedby={`${id}-broken`} />
+                  <span>Broken services first</span>
+                </label>
+                <span className="help" id={`${id}-broken`}>
+                  For a fix. Failed and degraded services join the first stage; one that stays broken counts as a
+                  failure.
+                </span>
+              </div>
               {problem && !shown.some((field) => problem.fields[field]) ? (
                 <ProblemPanel problem={problem} alert />
               ) : null}

@@ -1,6 +1,6 @@
 /**
- * Dialogs to deprecate, withdraw or list a version and to edit its release notes; each states the effect on running
- * services.
+ * Dialogs to deprecate, withdraw or list a version, to mark it as a security update and to edit its release notes; each
+ * states the effect on running services.
  */
 
 import { useQuery } from '@tanstack/react-query'
@@ -36,7 +36,7 @@ function effect(step: VersionState, installs: number): string {
   const then = {
     listed: '',
     deprecated: ' Their pages say what to use instead.',
-    withdrawn: ' They can be changed, scaled and rolled back. Their pages say why it was withdrawn.',
+    withdrawn: ' They can be changed, scaled and rolled back. Their organizations get an alert with the reason.',
   }[step]
   return `${first} ${providerTexts.keepRunning(installs)}${then}`
 }
@@ -120,6 +120,76 @@ export function StateDialog({
         </>
       )}
       {problem && !problem.fields.reason && !problem.fields.successor ? <ProblemPanel problem={problem} alert /> : null}
+    </Dialog>
+  )
+}
+
+export function SecurityDialog({
+  reference,
+  version,
+  onClose,
+}: {
+  reference: string
+  version: PackageVersion
+  onClose: () => void
+}): ReactElement {
+  const { describe } = usePackageStates(reference)
+  const [opened] = useState({ security_notice: version.security_notice, affected_since: version.affected_since })
+  const [notice, setNotice] = useState(opened.security_notice)
+  const [since, setSince] = useState(opened.affected_since)
+  const problem = describe.error ? asProblem(describe.error) : null
+  const save = (body: typeof opened) =>
+    describe.mutate(
+      { version: version.version, opened, body },
+      {
+        onSuccess: () => {
+          toast(`${version.version} is ${body.security_notice ? '' : 'no longer '}marked as a security update.`)
+          onClose()
+        },
+      },
+    )
+  return (
+    <Dialog
+      title={`Mark ${version.version} as a security update`}
+      opened
+      onClose={onClose}
+      size="34rem"
+      footer={
+        <>
+          <Button onClick={onClose}>Cancel</Button>
+          {opened.security_notice && (
+            <Button onClick={() => save({ security_notice: '', affected_since: '' })}>Remove the mark</Button>
+          )}
+          <Button
+            variant="main"
+            busy={describe.isPending}
+            disabled={!notice.trim()}
+            onClick={() => save({ security_notice: notice, affected_since: since })}
+          >
+            Save
+          </Button>
+        </>
+      }
+    >
+      <p>Once this version is listed, every organization that runs an affected one gets an alert.</p>
+      <Field
+        label="What it fixes"
+        maxLength={500}
+        required
+        help="Everybody who can see the package can read this."
+        value={notice}
+        errors={problem?.fields.security_notice}
+        onChange={(event) => setNotice(event.target.value)}
+      />
+      <Field
+        label="Oldest affected version"
+        maxLength={60}
+        help="Leave it empty if all older versions are affected."
+        value={since}
+        errors={problem?.fields.affected_since}
+        onChange={(event) => setSince(event.target.value)}
+      />
+      {problem && Object.keys(problem.fields).length === 0 ? <ProblemPanel problem={problem} alert /> : null}
     </Dialog>
   )
 }

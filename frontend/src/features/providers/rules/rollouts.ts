@@ -16,6 +16,8 @@ const stopped: Record<Rollout['stop_reason'], string> = {
 export function stateOf(rollout: Rollout): { verdict: VerdictName; text: string } {
   if (rollout.state === 'running') return { verdict: 'progressing', text: providerTexts.running }
   if (rollout.state === 'paused') return { verdict: 'suspended', text: 'Paused' }
+  if (rollout.state === 'done' && rollout.stop_reason)
+    return { verdict: 'failed', text: 'Catching up stopped by failures' }
   if (rollout.state === 'done') return { verdict: 'healthy', text: 'Offered to everybody' }
   return { verdict: rollout.stop_reason === 'failures' ? 'failed' : 'suspended', text: stopped[rollout.stop_reason] }
 }
@@ -43,8 +45,10 @@ export function progressText({ services }: Rollout): string {
   return parts.join(', ') || 'No service reached yet'
 }
 
-/** The rollout's safeguards, as one sentence. */
+/** The rollout's order and safeguards. */
 export const safeguardsText = (rollout: Rollout): string =>
+  (rollout.broken_first ? 'Broken services go first. ' : '') +
+  (rollout.is_catching_up ? 'Skipped services catch up when they can. ' : '') +
   `Stops automatically after ${count(rollout.max_failures, 'failure')}; ` +
   `each service is observed for ${duration(rollout.watch_minutes * 60)}.`
 

@@ -9,6 +9,7 @@ import { Field } from '../../../components/field'
 import { VerdictIcon } from '../../../components/icon'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { QueryView, Skeleton } from '../../../components/states'
+import { readWindow, WindowFields } from '../../../components/window-fields'
 import { useFollow } from '../../../lib/follow'
 import { useMayChange } from '../../../lib/session'
 import { useContinuePolicy } from '../api/policies'
@@ -16,7 +17,7 @@ import { useRollbackService } from '../api/rollback-service'
 import { updatesQuery, useChooseUpdates } from '../api/updates'
 import { NextRuns } from '../automation/policy-dialog'
 import { serviceTexts } from '../rules/texts'
-import { backupText, choiceText, days, defaultWindow, lastUpdateText, type Weekday } from '../rules/updates'
+import { backupText, choiceText, lastUpdateText } from '../rules/updates'
 import { ChannelChoice } from './channel-choice'
 
 const levels = [
@@ -41,23 +42,15 @@ function ChooseUpdates({
   const automatic = level !== null
   const isPolicy = automatic && level !== 'rollouts'
   const [limited, setLimited] = useState(updates.window !== null)
-  const before = updates.window ?? defaultWindow()
   const problem = choose.error ? asProblem(choose.error) : null
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
     const data = new FormData(event.currentTarget)
-    const text = (name: string) => String(data.get(name) ?? '').trim()
-    const window = {
-      days: data.getAll('days') as Weekday[],
-      from: text('from'),
-      to: text('to'),
-      time_zone: text('zone'),
-    }
     const body = {
       automatic,
-      window: automatic && limited ? window : null,
+      window: automatic && limited ? readWindow(data) : null,
       ...(level && { level }),
-      ...(isPolicy && { watch_minutes: Number(text('watch')) }),
+      ...(isPolicy && { watch_minutes: Number(data.get('watch')) }),
     }
     choose.mutate({ opened, body }, { onSuccess: onClose })
   }
@@ -69,14 +62,15 @@ function ChooseUpdates({
           {levels.map(([value, title]) => (
             <label className="row" key={title} style={{ flexWrap: 'nowrap' }}>
               <input type="radio" name="how" checked={level === value} onChange={() => setLevel(value)} />
-              <span>{title}</span>
+              <span>{value === null && updates.managed ? `Leave updates to ${updates.managed.provider}` : title}</span>
             </label>
           ))}
         </fieldset>
         {automatic && (
           <p className="small dim">
-            They are installed automatically while the service is healthy. One that fails is rolled back if the package
-            allows it. {isPolicy ? backupText(updates) : 'They run on your behalf, after a backup if backups are on.'}
+            They are installed automatically{isPolicy && ' while the service is healthy'}. One that fails is rolled back
+            if the package allows it.{' '}
+            {isPolicy ? backupText(updates) : 'They run on your behalf, after a backup if backups are on.'}
           </p>
         )}
         {isPolicy && (
@@ -97,50 +91,7 @@ function ChooseUpdates({
             <span>Only in a maintenance window</span>
           </label>
         )}
-        {automatic && limited && (
-          <>
-            <div className="field" role="group" aria-labelledby="update-days">
-              <b id="update-days">Days</b>
-              <div className="row" style={{ flexWrap: 'wrap' }}>
-                {days.map(([day, name]) => (
-                  <label className="row" key={day}>
-                    <input type="checkbox" name="days" value={day} defaultChecked={before.days.includes(day)} />
-                    <span>{name}</span>
-                  </label>
-                ))}
-              </div>
-              {problem?.fields['window.days'] && (
-                <p className="small v-failed" role="alert">
-                  Choose at least one day.
-                </p>
-              )}
-            </div>
-            <Field
-              label="From"
-              name="from"
-              type="time"
-              required
-              defaultValue={before.from}
-              errors={problem?.fields['window.from']}
-            />
-            <Field
-              label="To"
-              name="to"
-              type="time"
-              required
-              defaultValue={before.to}
-              help="A window that crosses midnight belongs to the day on which it starts."
-              errors={problem?.fields['window.to']}
-            />
-            <Field
-              label="Time zone"
-              name="zone"
-              required
-              defaultValue={before.time_zone}
-              errors={problem?.fields['window.time_zone']}
-            />
-          </>
-        )}
+        {automatic && limited && <WindowFields saved={updates.window} errors={problem?.fields ?? {}} />}
         {problem && Object.keys(problem.fields).length === 0 ? <ProblemPanel problem={problem} alert /> : null}
         <FormFooter busy={choose.isPending} onCancel={onClose}>
           Save

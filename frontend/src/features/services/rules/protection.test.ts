@@ -55,6 +55,7 @@ test('automatic updates that cannot run are not called on', () => {
     backup: '',
     policy: null,
     allowed_by: null,
+    managed: null,
     problem: '',
     last: null,
   }

@@ -1,35 +1,18 @@
 /** Texts for a service's update policy. */
-import type { Updates, UpdateWindow, VerdictName } from '../../../api/types'
-import { localTimeZone } from '../../../lib/time-zones'
+import type { Updates, VerdictName } from '../../../api/types'
+import { windowText } from '../../../lib/maintenance-window'
 import { serviceTexts } from './texts'
 
-export const days = [
-  ['mon', 'Monday'],
-  ['tue', 'Tuesday'],
-  ['wed', 'Wednesday'],
-  ['thu', 'Thursday'],
-  ['fri', 'Friday'],
-  ['sat', 'Saturday'],
-  ['sun', 'Sunday'],
-] as const
-export type Weekday = (typeof days)[number][0]
-
-/** The form's default: weekend nights in the browser's time zone. */
-export const defaultWindow = (): UpdateWindow => ({
-  days: ['sat', 'sun'],
-  from: '02:00',
-  to: '05:00',
-  time_zone: localTimeZone(),
-})
-
-export function windowText({ days: chosen, from, to, time_zone }: UpdateWindow): string {
-  const names = days.filter(([day]) => chosen.includes(day)).map(([, name]) => name)
-  return `${names.length === days.length ? 'every day' : names.join(', ')}, ${from} to ${to} (${time_zone})`
-}
+const whenText = (hours: Updates['window']): string => (hours ? `: ${windowText(hours)}` : ', at any time')
 
 export function choiceText(updates: Updates): string {
+  const { managed } = updates
+  if (!updates.automatic && managed)
+    return managed.needs_approval
+      ? `${managed.provider} manages this service. Rollouts skip it, because each update needs a second person.`
+      : `${managed.provider} manages this service, and installs what it rolls out${whenText(managed.window)}.`
   if (!updates.automatic) return serviceTexts.notifiedOfUpdates
-  const when = updates.window ? `: ${windowText(updates.window)}` : ', at any time'
+  const when = whenText(updates.window)
   return `${serviceTexts.updateLevels[updates.level ?? 'rollouts']} are installed automatically${when}.`
 }
 
