@@ -44,7 +44,7 @@ KEPT = {
     "/o/{org}/clusters/{cluster}?do=rename": "first",
     "/p/anywhere/packages": "Packages",
     "/p/anywhere/rollouts": "Rollouts",
-    "/p/anywhere/support": "Support requests",
+    "/p/anywhere/support": "Support",
     "/p/anywhere/usage": "Usage and prices",
 }
 

@@ -100,6 +100,7 @@ export interface PreflightResult {
     cluster: { id: string; name: string; is_practice: boolean }
     verdict: 'fits' | 'risk' | 'no'
     findings: Finding[]
+    price?: Estimate | null
     requests: { cpu: number; memory: number; storage: number; pods: number } | null
   }[]
 }
@@ -129,6 +130,7 @@ export type Size = Schemas['Size']
 export type ServiceSummary = Schemas['ServiceSummary']
 export type ServiceTotals = Schemas['ServiceTotals']
 export type PlanResult = {
+  price?: Estimate | null
   values?: FieldChange[]
   changes: {
     object: { kind: string; name: string; namespace: string }
@@ -201,8 +203,21 @@ export type Updates = Schemas['Updates']
 export type UpdateWindow = Schemas['UpdateWindow']
 export type SupportRequest = Schemas['SupportRequest']
 export type ShownService = Schemas['ShownService']
+export type Incident = Schemas['Incident']
+export type IncidentUpdate = Schemas['IncidentUpdate']
+export type ServiceIncident = Schemas['ServiceIncident']
+export type ManagedService = Schemas['ManagedService']
+export type ManagedServiceDetail = Schemas['ManagedServiceDetail']
+export type ManagementGrant = Schemas['ManagementGrant']
+export type ManagementLimits = Schemas['ManagementLimits']
+export type ManagementOffer = Schemas['ManagementOffer']
+export type ProviderAction = Schemas['ProviderAction']
+export type ProviderActionRequest = Schemas['ProviderActionRequest']
 export type MonthUsage = Schemas['MonthUsage']
 export type ProviderMonthUsage = Schemas['ProviderMonthUsage']
+export type Estimate = Schemas['Estimate']
+export type ServiceLevel = Schemas['ServiceLevel']
+export type MonthlyStatement = Schemas['MonthlyStatement']
 export type Price = Schemas['Price']
 export type PriceDraft = Schemas['SetPriceRequest']
 export type ProviderPackage = Schemas['ProviderPackage']

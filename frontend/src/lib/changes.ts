@@ -12,7 +12,7 @@ export interface Changes {
   /** Services with new Kubernetes events. */
   events: string[]
   rollouts: string[]
-  /** Support requests. */
+  /** Support requests, management grants and incidents. */
   support: string[]
   /** New audit entries: somebody changed something, such as a member or a channel. */
   audit: string[]
@@ -119,6 +119,8 @@ const also: Record<string, (id: string, changes: Changes) => boolean> = {
   'service/timeline': (id, { events, alerts }) => events.includes(id) || alerts.length > 0,
   'service/alert-rules': (_, { alerts }) => alerts.length > 0,
   'service/copies': (_, { everything, services, operations }) => everything || services.length + operations.length > 0,
+  'service/management': (id, { everything, services, support, clusters }) =>
+    everything || services.includes(id) || support.length + clusters.length > 0,
   'cluster/monitoring': (_, { operations }) => operations.length > 0,
   'environment/': (_, { everything, services, operations, audit }) =>
     everything || services.length + operations.length + audit.length > 0,
@@ -126,11 +128,15 @@ const also: Record<string, (id: string, changes: Changes) => boolean> = {
   'operation/': (id, { steps }) => steps.includes(id),
 }
 
-/** A provider's package queries, with any filter. */
+/** A provider's queries, with any filter. */
 const ofProvider: Record<string, Kind[]> = {
   packages: ['installs', 'audit', 'operations'],
   installs: ['installs', 'audit'],
+  customers: ['installs', 'support'],
   uploads: ['operations'],
+  managed: ['installs', 'support'],
+  incidents: ['support'],
+  trends: ['support'],
 }
 
 /** Whether the query cached under a key is affected by the changes. */

@@ -2,7 +2,7 @@
 
 import { delay, HttpResponse, http, type JsonBodyType } from 'msw'
 import { setupServer } from 'msw/node'
-import type { Protection, Session } from '../api/types'
+import type { ManagementOffer, Protection, Session } from '../api/types'
 import type { Changes } from '../lib/changes'
 
 export const session: Session = {
@@ -37,6 +37,15 @@ export const protection: Protection = {
   alert_channels: 0,
 }
 
+export const noOffer: ManagementOffer = {
+  provider: 'acme',
+  provider_name: 'Acme',
+  is_offered: false,
+  packages: [],
+  availability_targets: {},
+  consent: [],
+}
+
 /** Empty answers to the requests that many pages make. */
 const always = [
   http.get('*/api/v1/auth/session/', () => HttpResponse.json(session as unknown as JsonBodyType)),
@@ -47,6 +56,7 @@ const always = [
         headers: { 'Content-Type': 'text/event-stream' },
       }),
   ),
+  http.get('*/api/v1/auth/sign-up/', () => HttpResponse.json({ is_open: false, is_catalog_public: false })),
   http.get('*/api/v1/auth/sign-in/', () =>
     HttpResponse.json({ provider: null, requires_sso: false, factors: [], linking: null, failure: null }),
   ),
@@ -62,8 +72,16 @@ const always = [
   ),
   http.get('*/api/v1/status/trends/', () => HttpResponse.json({ days: [], health: {} })),
   http.get('*/api/v1/catalog/requests/', () => HttpResponse.json(page([]))),
+  http.get('*/api/v1/services/:id/management/', () => HttpResponse.json({ offer: noOffer, grant: null })),
+  http.get('*/api/v1/providers/:provider/packages/:name/management/', () => HttpResponse.json(noOffer)),
+  http.get('*/api/v1/providers/:provider/incidents/', () => HttpResponse.json(page([]))),
+  http.get('*/api/v1/providers/:provider/managed/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/services/:id/support/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/providers/:provider/packages/:name/prices/', () => HttpResponse.json(page([]))),
+  http.get('*/packages/:name/estimate/', () => HttpResponse.json({ plans: [] })),
+  http.get('*/api/v1/:kind/:id/estimate/', () => HttpResponse.json({ has_prices: false, price: null })),
+  http.get('*/api/v1/providers/:provider/customers/', () => HttpResponse.json(page([]))),
+  http.get('*/api/v1/organizations/:org/statements/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/providers/:provider/jobs/', () => HttpResponse.json(page([]))),
   http.get('*/packages/:name/channels/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/services/:id/protection/', () => HttpResponse.json(protection)),

@@ -126,7 +126,7 @@ export const serviceActions: ServiceAction[] = [
   action('Networking of %', 'link', 'networking, tls, certificate, public access, firewall', '/settings/networking'),
   action('All values of %', 'edit', 'values, configuration, advanced', '/settings/configuration'),
   action('Export %', 'down-load', 'export, terraform, argo cd, flux', '', running('export', undefined)),
-  action('Ask for support with %', 'help', 'support', '/settings/support'),
+  action('Ask for support with %', 'help', 'support, managed by the provider, incidents', '/settings/support'),
   action('Deletion protection of %', 'shield', 'deletion protection', '/settings/danger-zone'),
 ]
 

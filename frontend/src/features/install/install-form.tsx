@@ -17,7 +17,6 @@ import { hookTimeoutError } from '../../lib/hook-timeout'
 import { useLimit } from '../../lib/limit'
 import { PORTAL, referenceOf } from '../../lib/packages'
 import { valuesRefusal } from '../../lib/preflight'
-import { pricesQuery } from '../../lib/prices'
 import { useMayChange } from '../../lib/session'
 import { versionsText } from '../../lib/software'
 import { clustersQuery } from '../../lib/subjects'
@@ -27,6 +26,7 @@ import { BackupsBlock } from './components/backups-block'
 import { CheckCard } from './components/check-card'
 import { ExtrasBlock } from './components/extras-block'
 import { HooksSection } from './components/hooks-section'
+import { ManagedBlock } from './components/managed-block'
 import { MembersBlock } from './components/members-block'
 import { NameBlock } from './components/name-block'
 import { PlanBlock } from './components/plan-block'
@@ -94,7 +94,6 @@ export function InstallForm(props: InstallFormProps): ReactElement {
     ...props,
     place: fixed ?? own ?? places.find(({ id }) => id === props.draft.environment) ?? null,
   })
-  const prices = useQuery(pricesQuery(item.provider.slug, item.name)).data ?? []
   const source = useSource(state)
   const extras = useExtras({ org, item, form, state, source, app, projects })
   const { plan, checked, takes } = state
@@ -174,7 +173,7 @@ export function InstallForm(props: InstallFormProps): ReactElement {
             <NameBlock item={item} state={state} />
             <PlanBlock
               item={item}
-              prices={prices}
+              without={state.without}
               chosen={plan?.name ?? ''}
               isSize={source !== null}
               onPlan={state.setPlan}
@@ -183,6 +182,7 @@ export function InstallForm(props: InstallFormProps): ReactElement {
             <ExtrasBlock state={state} extras={extras} />
             {item.kind === 'stack' && <MembersBlock item={item} fields={fieldsOf(form.schema)} state={state} />}
             {hasData && <BackupsBlock org={org} cluster={clusters?.find((one) => one.id === checked?.cluster.id)} />}
+            <ManagedBlock item={item} state={state} />
             <AdvancedBlock fold={fold} contents={contentsOf(form, state, hiddenPaths)}>
               <ReleaseFields item={item} version={version} state={state} />
               {item.kind === 'package' && (

@@ -4,6 +4,7 @@ import { expect, test, vi } from 'vitest'
 import { formTexts } from '../../lib/form/texts'
 import { sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
+import { offer } from '../../test/management'
 import { renderAt } from '../../test/render'
 import { answer, type Call, problem, server } from '../../test/server'
 import { installTexts } from './rules/texts'
@@ -1040,4 +1041,21 @@ test('the page names the version of the software that the values choose', async 
   await user.tripleClick(await screen.findByLabelText('Server version'))
   await user.paste('17.12')
   expect(await screen.findByText('version 17.12, package 1.0.0')).toBeInTheDocument()
+})
+
+test.each([
+  [false, undefined],
+  [true, true],
+])('management by the provider is requested only if it is ticked: %s', async (isTicked, managed) => {
+  const { installs } = portal()
+  answer('get', 'providers/anywhere/packages/postgresql/management/', offer)
+  const { user, path } = renderAt(address)
+  const checkbox = await screen.findByRole('checkbox', { name: 'Managed by Acme' })
+  await user.click(screen.getByRole('radio', { name: /Standard/ }))
+  expect(screen.getByRole('list', { name: 'What you grant' })).toHaveTextContent(/beside your data.*99.95 %/)
+  if (isTicked) await user.click(checkbox)
+  await waitFor(async () => expect(await installButton()).toBeEnabled())
+  await user.click(await installButton())
+  await waitFor(() => expect(path()).toBe('/o/tern/operations/o1'))
+  expect(installs.map(({ body }) => (body as { managed?: boolean }).managed)).toEqual([managed])
 })

@@ -88,6 +88,9 @@ export interface InstallFormState {
   setHookTimeout: (text: string) => void
   /** Null unless the app can get a URL below its cluster's domain. */
   appDomain: { domain: string; isUsed: boolean; setUsed: (isUsed: boolean) => void } | null
+  /** Consent is not part of the draft, so neither a link nor a reload can give it. */
+  isManaged: boolean
+  setManaged: (isManaged: boolean) => void
   checkAgain: () => void
   submit: (extras: Extras) => void
 }
@@ -117,6 +120,7 @@ export function useInstallForm({
   const queryClient = useQueryClient()
   const install = useInstall(org)
   const [secrets, setSecrets] = useState<SecretValues>({})
+  const [isManaged, setManaged] = useState(false)
   const key = useRef(newIdempotencyKey())
   const [unreadable, onUnreadable] = useParseErrors()
   const changed = (part: Partial<InstallDraft>) => {
@@ -246,6 +250,7 @@ export function useInstallForm({
           cluster: fitting.cluster.id,
           ...(namespace && (draft.namespace || !isCheckStale) ? { namespace } : {}),
           ...(appDomain?.isUsed && { use_app_domain: true }),
+          ...(isManaged && { managed: true }),
           values: withSecrets(values, secrets),
         },
       },
@@ -312,6 +317,11 @@ export function useInstallForm({
     },
     setWithout: (next) => changed({ without: next }),
     setHookTimeout: (next) => changed({ hookTimeout: next }),
+    isManaged,
+    setManaged: (next) => {
+      setManaged(next)
+      changed({})
+    },
     // An initial fetch that is still in flight must be cancelled before it can be refetched.
     checkAgain: () => {
       void queryClient.cancelQueries({ queryKey: preflight.queryKey }).then(() => check.refetch())

@@ -1,4 +1,5 @@
 /** A package: its purpose, its plans and what it manages; then its requirements and what it creates. */
+
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams, useSearch } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'
@@ -9,6 +10,7 @@ import { ChartView } from '../../components/chart-view'
 import { CopyButton } from '../../components/copy-button'
 import { Icon } from '../../components/icon'
 import { PageHead } from '../../components/page'
+import { PlanPrice } from '../../components/price'
 import { Skeleton, SkeletonCard } from '../../components/states'
 import { Tile } from '../../components/tile'
 import { Moment } from '../../components/time'
@@ -23,6 +25,7 @@ import { ConformanceCard } from './components/conformance-card'
 import { FitCard } from './components/fit-card'
 import { ManagementCard } from './components/management-card'
 import { Members } from './components/members'
+import { OperatorCard } from './components/operator-card'
 import { needsOf } from './rules/needs'
 import { packageTexts } from './rules/texts'
 
@@ -83,6 +86,7 @@ function Plans({ item }: { item: Package }): ReactElement {
               <td>
                 <b>{plan.title}</b> {plan.recommended && <span className="tag brand">recommended</span>}
                 <div className="small dim">{planSummary(item, plan)}</div>
+                <PlanPrice item={item} plan={plan.name} showsRates />
               </td>
               <td data-l="CPU" className="right">
                 {amounts(plan.requests).cpu}
@@ -223,12 +227,18 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
           )}
           <Badges of={item.badges} />
         </div>
+        {item.listing === 'public' && (
+          <a className="small" href={`/catalogue/${item.provider.slug}/${item.name}`}>
+            Link for new customers
+          </a>
+        )}
       </PageHead>
       {item.state === 'deprecated' && <Deprecated org={org} item={item} search={search} />}
       <div className="split">
         <div className="stack" style={{ '--gap': 'var(--aw-5)' }}>
           {item.kind === 'stack' && <Members org={org} item={item} />}
           <Plans item={item} />
+          <OperatorCard item={item} />
           {item.kind === 'package' && <ManagementCard item={item} />}
           {item.conformance && <ConformanceCard result={item.conformance} />}
           <Versions item={item} />

@@ -1,6 +1,6 @@
 /** For providers: what needs them, trends, unfinished rollouts, then each package's failures and health by version. */
 import '../../styles/ops.css'
-import { useQuery } from '@tanstack/react-query'
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Adoption, ProviderPackage } from '../../api/types'
@@ -13,6 +13,7 @@ import { Empty, QueryView, SkeletonCard } from '../../components/states'
 import { TimeAgo } from '../../components/time'
 import { count } from '../../lib/format'
 import { providerPackagesQuery, providersQuery } from '../../lib/providers'
+import { managedServicesQuery, openIncidentsQuery } from '../support'
 import { adoptionQuery, trendsQuery } from './api/provider-packages'
 import { rolloutsQuery } from './api/rollouts'
 import { NeedsCard } from './components/needs-card'
@@ -21,7 +22,7 @@ import { Trends } from './components/provider-trends'
 import { RolloutCard } from './components/rollout-card'
 import { VersionWeeks } from './components/version-weeks'
 import { adoptionText, healthCounts, healthyShare, versionBars } from './rules/adoption'
-import { needsOf } from './rules/needs'
+import { listedServices, needsOf } from './rules/needs'
 import { providerTexts } from './rules/texts'
 
 function Versions({ entry }: { entry: ProviderPackage }): ReactElement {
@@ -130,33 +131,48 @@ function PackageSection({
   )
 }
 
+/** Causes on the customer's side are looked for among this many services, worst health first. */
+const WORST_SERVICES = 100
+
 const isUsed = (entry: ProviderPackage) => entry.installs > 0 || entry.failed_operations.length > 0
 
 export function OverviewPage(): ReactElement {
   const { provider } = useParams({ from: '/app/p/$provider/' })
   const org = useQuery(providersQuery).data?.find((each) => each.slug === provider)?.organization
+  const incidents = useQuery(openIncidentsQuery(provider))
+  const managed = useInfiniteQuery(managedServicesQuery(provider, WORST_SERVICES))
   const query = useQuery(providerPackagesQuery(provider))
   const adoption = useQuery(adoptionQuery(provider))
   const rollouts = useQuery(rolloutsQuery(provider))
   const trends = useQuery(trendsQuery(provider))
-  const failed = [adoption, trends, rollouts].find(({ error }) => error)
+  const sources = [incidents, managed, adoption, trends, rollouts]
+  const listed = listedServices(managed.data ?? [], incidents.data ?? [])
+  const failed = sources.find(({ error }) => error)
   const unfinished = rollouts.data?.filter(({ state }) => state === 'running' || state === 'paused')
   return (
     <>
-      <PageHead title="Overview" lead="How your packages are doing where they are installed." />
+      <PageHead title="Overview" lead="Who needs you now, and how your packages are doing." />
+      {!incidents.isPending && (
+        <NeedsCard
+          provider={provider}
+          incidents={incidents.data ?? []}
+          waiting={managed.data?.filter((service) => service.is_on_customer_side && !service.is_simulated) ?? []}
+          needs={
+            managed.isPending ? [] : needsOf(query.data ?? [], trends.data?.unanswered_support_requests ?? 0, listed)
+          }
+          isComplete={Boolean(query.data?.length) && [query, ...sources].every(({ isSuccess }) => isSuccess)}
+        />
+      )}
+      {failed && <ProblemPanel problem={failed.error} onRetry={() => void failed.refetch()} />}
       <QueryView query={query} what="the packages" skeleton={<SkeletonCard lines={5} />}>
         {(list) =>
           // The packages come last, so they wait for the rest, to avoid layout shift.
-          rollouts.isPending || adoption.isPending || trends.isPending ? (
+          sources.some(({ isPending }) => isPending) ? (
             <SkeletonCard lines={5} />
           ) : (
             <>
-              {failed && <ProblemPanel problem={failed.error} onRetry={() => void failed.refetch()} />}
               {list.length > 0 && trends.data && adoption.data && (
-                <>
-                  <NeedsCard provider={provider} needs={needsOf(list, trends.data.unanswered_support_requests)} />
-                  <Trends provider={provider} adoption={adoption.data} trends={trends.data} />
-                </>
+                <Trends provider={provider} adoption={adoption.data} trends={trends.data} />
               )}
               {unfinished?.map((rollout) => (
                 <RolloutCard key={rollout.id} rollout={rollout} provider={provider} />

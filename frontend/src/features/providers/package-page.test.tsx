@@ -1,6 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { editTexts } from '../../lib/save-form'
 import { violations } from '../../test/axe'
+import { offer } from '../../test/management'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem } from '../../test/server'
 import { providerTexts } from './rules/texts'
@@ -125,4 +126,21 @@ test('release notes are edited in place', async () => {
   await user.type(notes, '!')
   await user.click(within(dialog).getByRole('button', { name: 'Save' }))
   await waitFor(() => expect(saved[0]?.body).toEqual({ release_notes: '- Faster!' }))
+})
+
+test('an owner offers management with a target for one plan, and withdraws the offer', async () => {
+  answer('get', place, { ...item, plans: [{ name: 'standard', title: 'Standard' }] })
+  const offered = answer('post', `${place}management/`, () => {
+    answer('get', `${place}management/`, offer)
+    return offer
+  })
+  const withdrawn = answer('delete', `${place}management/`, null, 204)
+  const { user } = renderAt('/p/acme/packages/shop')
+  await user.click(await screen.findByRole('button', { name: 'Offer management' }))
+  await user.type(await screen.findByLabelText('Target of the plan Standard (%)'), '99.95{Enter}')
+  expect(await screen.findByText('99.95 %')).toBeVisible()
+  expect(offered[0]?.body).toEqual({ availability_targets: { standard: 99.95 } })
+  await user.click(screen.getByRole('button', { name: 'Withdraw offer' }))
+  await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Withdraw offer' }))
+  await waitFor(() => expect(withdrawn).toHaveLength(1))
 })

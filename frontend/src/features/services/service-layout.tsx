@@ -1,7 +1,7 @@
 /** A service's header and tabs, with the active tab's page below. */
 import '../../styles/ops.css'
 import './service.css'
-import { useQuery } from '@tanstack/react-query'
+import { usePrefetchQuery, useQuery } from '@tanstack/react-query'
 import { Link, Outlet, useLocation, useParams } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import { asProblem } from '../../api/client'
@@ -21,6 +21,7 @@ import { useMayChange, useMayOperate } from '../../lib/session'
 import { packageVersionText, softwareName } from '../../lib/software'
 import { serviceQuery } from '../../lib/subjects'
 import { EnvironmentOfService } from '../projects'
+import { ManagedByProvider, ManagementNotices, managementQuery } from '../support'
 import { copiesQuery } from './api/copies'
 import { connectionQuery } from './api/get-connection'
 import { proceduresQuery } from './api/procedures'
@@ -154,6 +155,7 @@ function Head({ service, org, canConnect }: { service: Service; org: string; can
               </Link>
             </>
           )}
+          <ManagedByProvider service={service.id} org={org} />
           <ManagedTag by={service.managed_by} />
           <LabelTags labels={service.labels} org={org} />
         </>
@@ -166,6 +168,7 @@ export function ServiceLayout(): ReactElement {
   const { org, id } = useParams({ from: '/app/o/$org/services/$id' })
   const query = useQuery(serviceQuery(id))
   const offers = useOffers(id, query.data)
+  usePrefetchQuery(managementQuery(id)) // so that an incident appears with the header
   const path = useLocation({ select: ({ pathname }) => pathname.split(id)[1] ?? '' })
   if (!query.data && query.error && asProblem(query.error).status === 404)
     return <ByName org={org} name={id} problem={query.error} />
@@ -213,6 +216,7 @@ export function ServiceLayout(): ReactElement {
               </section>
             )}
           {service.state === 'uninstalled' && <UninstalledNote service={service} org={org} />}
+          <ManagementNotices service={service.id} />
           <VersionNotice service={service} org={org} />
           <ImportCard service={service} org={org} />
           <Tabs label="Service">

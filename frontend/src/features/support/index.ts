@@ -1,2 +1,10 @@
-/** The support components that other features use. */
+/** What other features use of support and of managed services. */
+export { openIncidentsQuery } from './api/incidents'
+export { managedServicesQuery } from './api/managed'
+export { managementQuery } from './api/management'
+export { IncidentRow } from './components/incident-row'
+export { CustomerSideRow, ManagedServices } from './components/managed-services'
+export { ManagementCards } from './components/management-cards'
+export { ManagedByProvider, ManagementNotices } from './components/management-notices'
+export { OfferCard } from './components/offer-card'
 export { SupportCard } from './components/support-card'

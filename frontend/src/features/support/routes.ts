@@ -1,6 +1,7 @@
-/** /p/<provider>/support: the services that customers share with a provider. */
+/** Below /p/<provider>: support requests and incidents, and each service that the provider manages. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { providerRoute } from '../../lib/parent-routes'
+import { readTimeSpan, type TimeSpan } from '../../lib/time-span'
 
 const supportRoute = createRoute({
   getParentRoute: () => providerRoute,
@@ -8,4 +9,16 @@ const supportRoute = createRoute({
   component: lazyRouteComponent(() => import('./support-page'), 'SupportPage'),
 })
 
-export const supportRoutes = [supportRoute] as const
+const tabs = ['events', 'logs', 'metrics'] as const
+
+const managedRoute = createRoute({
+  getParentRoute: () => providerRoute,
+  path: '/managed/$grant',
+  validateSearch: (search: Record<string, unknown>): TimeSpan & { tab?: (typeof tabs)[number] } => ({
+    ...readTimeSpan(search),
+    tab: tabs.find((tab) => tab === search.tab),
+  }),
+  component: lazyRouteComponent(() => import('./managed-page'), 'ManagedPage'),
+})
+
+export const supportRoutes = [supportRoute, managedRoute] as const

@@ -1,19 +1,24 @@
-/** For providers: support requests, and the service details shared with them. */
+/** For providers: support requests with the details that they share, all incidents, and the managed services. */
 import '../../styles/ops.css'
-import { useQuery } from '@tanstack/react-query'
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import { asProblem } from '../../api/client'
 import type { ShownService, SupportRequest } from '../../api/types'
 import { Button } from '../../components/button'
-import { CodeBlock } from '../../components/code-block'
 import { PageHead } from '../../components/page'
 import { ProblemPanel } from '../../components/problem-panel'
-import { Empty, QueryView, SkeletonCard } from '../../components/states'
+import { Empty, QueryView, ShowMore, SkeletonCard } from '../../components/states'
 import { Moment, TextWithTimes, TimeAgo } from '../../components/time'
 import { Verdict } from '../../components/verdict'
+import { incidentsQuery } from './api/incidents'
 import { providerSupportQuery, shownLogsQuery, shownServiceQuery, useMessage } from './api/support'
 import { Conversation } from './components/conversation'
+import { EventTable, LogLines } from './components/diagnostics'
+import { IncidentRow } from './components/incident-row'
+import { ManagedServices } from './components/managed-services'
+import { TitledCard } from './components/titled-card'
+import { supportTexts } from './rules/texts'
 
 function Status({ shown }: { shown: ShownService }): ReactElement {
   const workloads = shown.objects.workloads as { kind: string; name: string; ready: number; desired: number }[]
@@ -34,28 +39,7 @@ function Status({ shown }: { shown: ShownService }): ReactElement {
           </li>
         ))}
       </ul>
-      <table className="flat">
-        <thead>
-          <tr>
-            <th>When</th>
-            <th>What</th>
-            <th>Message</th>
-          </tr>
-        </thead>
-        <tbody>
-          {shown.events.slice(0, 50).map((event, place) => (
-            <tr key={place}>
-              <td>
-                <Moment at={event.at} />
-              </td>
-              <td data-l="What">{event.reason}</td>
-              <td data-l="Message" className="break">
-                {event.message}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <EventTable events={shown.events} />
     </div>
   )
 }
@@ -99,14 +83,7 @@ function Request({ provider, request }: { provider: string; request: SupportRequ
         )}
         {refused ? <ProblemPanel problem={asProblem(refused)} alert /> : null}
         {status.data && <Status shown={status.data} />}
-        {logs.data && (
-          <CodeBlock
-            label="Log lines"
-            text={
-              logs.data.lines.map((line) => `${line.time} ${line.pod} ${line.text}`).join('\n') || 'There are no lines.'
-            }
-          />
-        )}
+        {logs.data && <LogLines lines={logs.data.lines} />}
       </div>
     </section>
   )
@@ -115,9 +92,10 @@ function Request({ provider, request }: { provider: string; request: SupportRequ
 export function SupportPage(): ReactElement {
   const { provider } = useParams({ from: '/app/p/$provider/support' })
   const query = useQuery(providerSupportQuery(provider))
+  const incidents = useInfiniteQuery(incidentsQuery(provider))
   return (
     <>
-      <PageHead title="Support requests" lead="Services that organizations have temporarily shared with you." />
+      <PageHead title="Support" lead="Your customers’ requests, incidents and managed services." />
       <QueryView
         query={query}
         what="the support requests"
@@ -133,6 +111,29 @@ export function SupportPage(): ReactElement {
       >
         {(rows) => rows.map((request) => <Request key={request.id} provider={provider} request={request} />)}
       </QueryView>
+      {/* Each part waits for those above it, to avoid layout shift. */}
+      {!query.isPending && (
+        <QueryView query={incidents} what="the incidents">
+          {(rows) => (
+            <TitledCard title="Incidents">
+              {rows.length === 0 && <p className="pad dim">{supportTexts.noIncidents}</p>}
+              <ul>
+                {rows.map((incident) => (
+                  <IncidentRow key={incident.id} provider={provider} incident={incident} />
+                ))}
+              </ul>
+              <ShowMore query={incidents} />
+            </TitledCard>
+          )}
+        </QueryView>
+      )}
+      {!query.isPending && !incidents.isPending && (
+        <TitledCard title="Managed services">
+          <div className="pad">
+            <ManagedServices provider={provider} />
+          </div>
+        </TitledCard>
+      )}
     </>
   )
 }

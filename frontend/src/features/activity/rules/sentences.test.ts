@@ -11,6 +11,12 @@ test.each([
     { console: 'psql', pod: 'x-0', why: 'left', seconds: 25 },
     'Closed the psql console of X after 25 s',
   ],
+  [
+    'service.provider_action',
+    { provider: 'acme', summary: 'Restart', reason: 'It hangs' },
+    'Started “Restart” on X for the provider acme: It hangs',
+  ],
+  ['incident.update', { kind: 'resolved' }, 'Resolved an incident of X'],
   ['service.label', { labels: '' }, 'Removed the labels of X'],
   ['cluster.rename', { before: 'old' }, 'Renamed the cluster old to X'],
   ['member.change_role', {}, 'Changed the role of X'],

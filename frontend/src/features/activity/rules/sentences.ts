@@ -31,6 +31,8 @@ const factorKinds: Record<string, string> = {
   passkey: 'a passkey',
   recovery_codes: 'new recovery codes',
 }
+const asProvider = (d: Detail) => part(' for the provider ', d.provider)
+const incidentVerbs: Record<string, string> = { acknowledged: 'Acknowledged', resolved: 'Resolved' }
 const consoleUsers: Record<string, string> = { members: 'members and owners', owners: 'only owners', nobody: 'nobody' }
 const stopReasons: Record<string, string> = {
   failures: ' because upgrades failed',
@@ -142,6 +144,16 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'service.support_message': (d) => `Wrote ${d.from_provider ? 'for' : 'to'} the support of ${d.provider} about ${it}`,
   'service.end_support': () => `Ended the support access to ${it}`,
   'service.support_view': (d) => `Viewed the ${d.what} of ${it} for the support of ${d.provider}`,
+  'service.grant_management': (d) => `Allowed the provider${part(' ', d.provider)} to manage ${it}`,
+  'service.limit_management': (d) =>
+    `Changed the limits within which the provider${part(' ', d.provider)} manages ${it}`,
+  'service.end_management': (d) => `Ended the management of ${it}${part(' by ', d.provider)}${part(': ', d.reason)}`,
+  'service.provider_action': (d) =>
+    `Started${part(' “', d.summary, '”') || ' an action'} on ${it}${asProvider(d)}${part(': ', d.reason)}`,
+  'service.provider_view': (d) => `Viewed ${part('the ', d.what, ' of ')}${it}${asProvider(d)}`,
+  'incident.update': (d) => `${incidentVerbs[String(d.kind)] ?? 'Wrote an update on'} an incident of ${it}`,
+  'package.offer_management': () => `Offered to manage the services of ${it}`,
+  'package.withdraw_management': () => `Withdrew the offer to manage the services of ${it}`,
   'project.create': () => `Created the project ${it}`,
   'project.delete': () => `Deleted the project ${it}`,
   'environment.create': (d) => `Created the environment ${it}${part(' in ', d.place)}`,
@@ -237,6 +249,11 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'account.enable': () => `Enabled the account ${it}`,
   'account.confirm_address': (d) => `${d.on ? 'Confirmed' : 'Withdrew the confirmation of'} the address ${it}`,
   'account.set_administrator': (d) => (d.on ? `Made ${it} an administrator` : `Removed ${it} as administrator`),
+  'account.sign_up': () => 'Signed up',
+  'account.lift_limits': () => `Lifted the sign-up limits of ${it}`,
+  'sign_up.change': () => 'Changed the sign-up settings',
+  'sign_up.invite': () => `Invited ${it} to an organization of their own`,
+  'sign_up.withdraw': () => `Withdrew the invitation of ${it}`,
   'mail.set': () => `Set the mail server to ${it}`,
   'mail.remove': () => `Removed the mail server ${it}`,
   'token.create': () => `Created the API token ${it}`,

@@ -16,6 +16,7 @@ export type InstallRequest = ({ package: string; hook_seconds?: number } | { sta
   cluster: string
   namespace?: string
   use_app_domain?: boolean
+  managed?: boolean
   values: Values
 }
 

@@ -69,9 +69,9 @@ test('the installs of a week are those of all packages and versions', () => {
   expect(installsByWeek([of({}, { a: 1, b: 2 }), of({ a: 4 }, { a: 5 })]).map(({ value }) => value)).toEqual([4, 8])
 })
 test('unanswered requests and unhealthy versions need the provider', () => {
-  expect(needsOf([entry], 2).map(({ page, verdict }) => [page, verdict])).toEqual([
+  expect(needsOf([entry], 2, []).map(({ page, verdict }) => [page, verdict])).toEqual([
     ['support', 'degraded'],
     ['installs', 'failed'],
   ])
-  expect(needsOf([{ ...entry, versions: [] }], 0)).toEqual([])
+  expect(needsOf([{ ...entry, versions: [] }], 0, [])).toEqual([])
 })

@@ -10,7 +10,7 @@ export const providerTexts = {
   wrongStages: 'Enter percentages that increase to 100, such as 5, 25, 100.',
   adoption: (newest: string, some: number, all: number) => `${newest}, the newest, runs in ${some} of ${all}`,
   earlierAdoption: (weeks: number, some: number, all: number) => `${weeks} weeks ago in ${some} of ${all}`,
-  nothingNeeded: 'Nothing needs you.',
+  nothingNeeded: 'No action needed.',
   unanswered: (requests: number) => `${count(requests, 'support request')} without an answer`,
   unhealthy: (version: string, some: number, all: number) =>
     `${version} is unhealthy in ${some} of ${count(all, 'install')}`,

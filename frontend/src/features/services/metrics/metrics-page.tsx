@@ -2,24 +2,22 @@
 import './metrics.css'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useNavigate, useSearch } from '@tanstack/react-router'
-import { type ReactElement, useMemo, useState } from 'react'
+import { type ReactElement, useState } from 'react'
 import type { MetricMark, Metrics, Service } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { MonitoringState } from '../../../components/monitoring-state'
 import { RangeChoice } from '../../../components/range-choice'
 import { QueryView, SkeletonCard } from '../../../components/states'
 import { TextWithTimes } from '../../../components/time'
-import { useSharedCursor } from '../../../lib/cursor'
-import { selectedSpan, spanQuery, type TimeSpan } from '../../../lib/time-span'
+import { spanQuery, type TimeSpan } from '../../../lib/time-span'
 import { metricsQuery } from '../api/get-metrics'
 import { AlertRulesCard } from '../components/alert-rules-card'
 import { ReportsCard } from '../reports/reports-card'
 import { useService } from '../use-service'
 import { CurrentUsageCard } from './components/current-usage-card'
 import { MarksCard } from './components/marks-card'
-import { Panel } from './components/panel'
+import { PanelGrid } from './components/panel-grid'
 import { HintNote } from './hint-note'
-import { usePalette } from './palette'
 import { metricTexts } from './rules/texts'
 import { hasPlots, pollInterval } from './rules/view'
 
@@ -49,11 +47,7 @@ interface Shown {
 }
 
 function Plots({ metrics, service, org, view, choose }: Shown & { metrics: Metrics }): ReactElement {
-  const palette = usePalette()
-  const cursor = useSharedCursor()
   const navigate = useNavigate()
-  const { times, marks, from, to } = metrics
-  const ends = useMemo<[number, number]>(() => [Date.parse(from) / 1000, Date.parse(to) / 1000], [from, to])
   const onOpen = ({ operation, time }: MetricMark) =>
     operation
       ? void navigate({ to: '/o/$org/operations/$id', params: { org, id: operation } })
@@ -62,24 +56,10 @@ function Plots({ metrics, service, org, view, choose }: Shown & { metrics: Metri
           params: { org, id: service.id },
           search: { at: new Date(time * 1000).toISOString() },
         })
-  const acts = {
-    onPart: (begin: number, end: number) => {
-      const part = selectedSpan(view, begin, end)
-      if (part) choose(part)
-    },
-    onWhole: () => {
-      if (view.from) choose({ range: view.range })
-    },
-    onOpen,
-  }
   return (
     <>
-      <div className="panels">
-        {metrics.panels.map((panel) => (
-          <Panel key={panel.id} panel={panel} common={{ times, ends, marks, palette, cursor, acts }} />
-        ))}
-      </div>
-      <MarksCard marks={marks} org={org} service={service.id} />
+      <PanelGrid metrics={metrics} view={view} choose={choose} onOpen={onOpen} />
+      <MarksCard marks={metrics.marks} org={org} service={service.id} />
     </>
   )
 }

@@ -1,9 +1,9 @@
 /** The four parts of the protection line: each as a word, one sentence, and what fixes it. */
 import type { AlertRules, Protection, Updates, VerdictName } from '../../../api/types'
 import { storageTexts } from '../../../lib/backup-storage'
+import { windowText } from '../../../lib/maintenance-window'
 import { scheduleText } from '../backups/rules/schedule'
 import { serviceTexts, protectionTexts as texts } from './texts'
-import { windowText } from './updates'
 
 export type Fix =
   | 'enable-backups'

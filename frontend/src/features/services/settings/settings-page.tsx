@@ -6,7 +6,7 @@ import { ManagedNote } from '../../../components/managed-by'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { SettingsLayout } from '../../../components/settings-layout'
 import { useMayChange } from '../../../lib/session'
-import { SupportCard } from '../../support'
+import { ManagementCards, SupportCard } from '../../support'
 import { useDeletionProtection } from '../api/uninstall-service'
 import { useDialog } from '../use-dialog'
 import { useService } from '../use-service'
@@ -49,8 +49,13 @@ export function SettingsPage(): ReactElement {
 }
 
 export function SupportPage(): ReactElement {
-  const { service } = useService()
-  return <SupportCard service={{ id: service.id, name: service.name, provider: service.package.provider_name }} />
+  const { service, org } = useService()
+  return (
+    <>
+      <ManagementCards service={service} org={org} />
+      <SupportCard service={{ id: service.id, name: service.name, provider: service.package.provider_name }} />
+    </>
+  )
 }
 
 export function DangerZonePage(): ReactElement {
