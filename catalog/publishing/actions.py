@@ -9,6 +9,7 @@ from typing import Any
 
 from django.db import IntegrityError, transaction
 
+from anywhere.accounts import sign_up_limits
 from anywhere.accounts.actions import FIRST_ORGANIZATION, write_audit
 from anywhere.accounts.models import Organization, User
 from anywhere.operations import actions as operations
@@ -17,7 +18,7 @@ from catalog import errors, references, selectors
 from catalog.charts import bundled, cache, checks, reading, rendered
 from catalog.charts.reading import Chart
 from catalog.errors import InvalidPackage, PackageNameTaken, ProviderSlugTaken
-from catalog.models import Listing, PackageKind, Provider, Version, VersionState
+from catalog.models import Archive, Listing, PackageKind, Provider, Version, VersionState
 from catalog.publishing import conformance, corrections, releases
 from catalog.rules import icon, provider_names, stack
 from catalog.rules.faults import ArchiveRefused
@@ -80,7 +81,7 @@ def publish_archive(
         cache.store(data)
         return known if new_corrections is None else releases.correct_version(known, actor, new_corrections)
     _check_name_and_version(provider, chart, name)
-    cache.store(data)
+    _store_archive(provider, data)
     if rendering is None:
         reading.complete(chart, cache.fetch(name))
     else:
@@ -101,6 +102,12 @@ def publish_archive(
             {"version": version.version, "digest": name},
         )
     return version
+
+
+def _store_archive(provider: Provider, data: bytes) -> None:
+    if provider.organization.allowance_id and not Archive.objects.filter(digest=digest(data)).exists():
+        sign_up_limits.use_storage(provider.organization, data)
+    cache.store(data)
 
 
 def _check_name_and_version(provider: Provider, chart: Chart, name: str) -> None:
@@ -154,7 +161,7 @@ def request_publish(provider: Provider, actor: User | None, data: bytes, choice:
     name = digest(data)
     _check_name_and_version(provider, chart, name)
     with transaction.atomic():
-        cache.store(data)
+        _store_archive(provider, data)
         return operations.request(
             kind="publish",
             organization=provider.organization,

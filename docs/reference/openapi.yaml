@@ -912,6 +912,56 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/admin/people/{id}/lift-limits/:
+    post:
+      operationId: admin_people_lift_limits
+      description: Lift the limits of the person, and of the organizations that they
+        own.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PortalPerson'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/admin/people/{id}/reset-link/:
     post:
       operationId: admin_people_reset_link
@@ -956,6 +1006,148 @@ paths:
               schema:
                 $ref: '#/components/schemas/ResetLink'
           description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/admin/sign-up/:
+    get:
+      operationId: admin_sign_up_show
+      description: Return the settings with their obstacles, the limits and the pending
+        invitations.
+      tags:
+      - accounts
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SignUpSettings'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    patch:
+      operationId: admin_sign_up_change
+      description: Change the settings. Sign-up cannot be turned on while there is
+        an obstacle.
+      parameters:
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/SignUpSettingsRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SignUpSettings'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/admin/sign-up/invite/:
+    post:
+      operationId: admin_sign_up_invite
+      description: Return a one-time link to pass on; with a mail server, the person
+        also gets one by mail.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewAddressRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SignUpInvitation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/admin/sign-up/withdraw/:
+    post:
+      operationId: admin_sign_up_withdraw
+      description: Withdraw the invitation; its links stop working.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewAddressRequest'
+        required: true
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '204':
+          description: No response body
         default:
           content:
             application/problem+json:
@@ -1400,6 +1592,104 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Session'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/auth/sign-up/:
+    get:
+      operationId: sign_up_options
+      description: Return whether visitors can sign up and read the catalogue.
+      tags:
+      - accounts
+      security:
+      - {}
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/VisitorOptions'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+    post:
+      operationId: sign_up_request
+      description: Mail a link. The response is the same for an address that has an
+        account.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/SignUpRequest'
+        required: true
+      security:
+      - {}
+      responses:
+        '204':
+          description: No response body
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/auth/sign-up/complete/:
+    post:
+      operationId: sign_up_complete
+      description: Create the account, and return the organization that it owns.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/CompleteSignUpRequest'
+        required: true
+      security:
+      - {}
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OrganizationName'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/auth/sign-up/inspect/:
+    post:
+      operationId: sign_up_inspect
+      description: Return the link's address; the link stays valid.
+      tags:
+      - accounts
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/LinkSecretRequest'
+        required: true
+      security:
+      - {}
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SignUpLink'
           description: ''
         default:
           content:
@@ -2162,8 +2452,8 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: packages_describe_version
-      description: List, deprecate or withdraw a version, or set its release notes.
-        Requires an owner.
+      description: List, deprecate or withdraw a version, or set its security notice
+        or release notes. Requires an owner.
       parameters:
       - in: header
         name: If-Match
@@ -2356,6 +2646,81 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Form'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/catalog/public/:
+    get:
+      operationId: public_packages_list
+      description: Return a page of packages by title, or one package with its plans
+        and prices.
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: query
+        name: package
+        schema:
+          type: string
+        description: One package, as `provider/name`.
+      - in: query
+        name: q
+        schema:
+          type: string
+        description: A part of the name, title or summary.
+      tags:
+      - metering
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PublicPackagePage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/catalog/public/icon/:
+    get:
+      operationId: public_packages_icon
+      description: Return a sandboxed SVG; a placeholder for a package that is unknown
+        or not public.
+      parameters:
+      - in: query
+        name: package
+        schema:
+          type: string
+        description: One package, as `provider/name`.
+      tags:
+      - metering
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            image/svg+xml:
+              schema:
+                type: string
           description: ''
         default:
           content:
@@ -7994,6 +8359,124 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/statements/:
+    get:
+      operationId: statements_list
+      description: Return a page of the providers whose packages it has installed,
+        outside of practice clusters.
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      tags:
+      - metering
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/StatementProviderPage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/statements/{provider}/:
+    get:
+      operationId: statements_show
+      description: Return the month's costs and the availability of managed services,
+        as the provider sees them too.
+      parameters:
+      - in: query
+        name: month
+        schema:
+          type: string
+        description: 'Such as 2026-12, in UTC. Default: the current month.'
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      - in: path
+        name: provider
+        schema:
+          type: string
+        required: true
+      tags:
+      - metering
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/MonthlyStatement'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/organizations/{org}/statements/{provider}/export/:
+    get:
+      operationId: statements_export
+      description: Return the month's statement as CSV.
+      parameters:
+      - in: query
+        name: month
+        schema:
+          type: string
+        description: 'Such as 2026-12, in UTC. Default: the current month.'
+      - in: path
+        name: org
+        schema:
+          type: string
+        required: true
+      - in: path
+        name: provider
+        schema:
+          type: string
+        required: true
+      tags:
+      - metering
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            text/csv:
+              schema:
+                type: string
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/organizations/{org}/teams/:
     get:
       operationId: teams_list
@@ -9116,6 +9599,50 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/providers/{provider}/packages/{name}/estimate/:
+    get:
+      operationId: packages_estimate
+      description: Return the monthly cost of each plan; that of a stack is the sum
+        of its members.
+      parameters:
+      - in: path
+        name: name
+        schema:
+          type: string
+        required: true
+      - in: path
+        name: provider
+        schema:
+          type: string
+        required: true
+      - in: query
+        name: version
+        schema:
+          type: string
+        description: 'Default: the newest.'
+      - in: query
+        name: without
+        schema:
+          type: string
+        description: Members of a stack to leave out, separated by commas.
+      tags:
+      - metering
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PlanEstimates'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/providers/{provider}/packages/{name}/icon/:
     get:
       operationId: provider_packages_icon
@@ -9503,6 +10030,7 @@ paths:
       description: |-
         Set the price of a plan from now or a later time. Requires an owner of the provider's organization.
 
+        A rise reaches existing services 30 days after this request at the earliest.
         For packages from a repository shared with everybody, it requires an administrator of the portal.
       parameters:
       - in: header
@@ -9772,8 +10300,8 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: provider_packages_describe_version
-      description: List, deprecate or withdraw a version, or set its release notes.
-        Requires an owner.
+      description: List, deprecate or withdraw a version, or set its security notice
+        or release notes. Requires an owner.
       parameters:
       - in: header
         name: If-Match
@@ -10086,6 +10614,129 @@ paths:
               schema:
                 type: object
                 additionalProperties: {}
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/providers/{slug}/customers/:
+    get:
+      operationId: customers_list
+      description: 'Return a page of customers: those with the most open incidents
+        first, then by name.'
+      parameters:
+      - in: query
+        name: cursor
+        schema:
+          type: string
+        description: '`next` or `previous` of a page, or the cursor in it.'
+      - in: query
+        name: limit
+        schema:
+          type: integer
+          minimum: 1
+        description: Rows per page, 50 by default. More than 200 means 200; `limit`
+          of the page is the value used.
+      - in: query
+        name: q
+        schema:
+          type: string
+        description: Only those whose name has this text.
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      tags:
+      - metering
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CustomerPage'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/providers/{slug}/customers/{customer}/statement/:
+    get:
+      operationId: customers_statement
+      description: Return the month's costs and the availability of managed services,
+        as the customer sees them too.
+      parameters:
+      - in: path
+        name: customer
+        schema:
+          type: string
+        required: true
+      - in: query
+        name: month
+        schema:
+          type: string
+        description: 'Such as 2026-12, in UTC. Default: the current month.'
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      tags:
+      - metering
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/MonthlyStatement'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/providers/{slug}/customers/{customer}/statement/export/:
+    get:
+      operationId: customers_statement_export
+      description: Return the month's statement as CSV.
+      parameters:
+      - in: path
+        name: customer
+        schema:
+          type: string
+        required: true
+      - in: query
+        name: month
+        schema:
+          type: string
+        description: 'Such as 2026-12, in UTC. Default: the current month.'
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      tags:
+      - metering
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            text/csv:
+              schema:
+                type: string
           description: ''
         default:
           content:
@@ -13329,6 +13980,36 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/DeploymentLog'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
+  /api/v1/services/{id}/estimate/:
+    get:
+      operationId: services_estimate
+      description: Return its monthly cost at the rates that it pays, and the rates
+        that are announced.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - metering
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RunningEstimate'
           description: ''
         default:
           content:
@@ -17675,6 +18356,35 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/stacks/{id}/estimate/:
+    get:
+      operationId: stacks_estimate
+      description: Return the monthly cost of its services together.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - metering
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RunningEstimate'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/stacks/{id}/plan/:
     post:
       operationId: stacks_plan
@@ -18358,6 +19068,12 @@ components:
       - port
       - service
       additionalProperties: false
+    AdmitsEnum:
+      enum:
+      - 'off'
+      - open
+      - domains
+      type: string
     AdoptRequest:
       type: object
       description: The release to adopt.
@@ -20820,6 +21536,32 @@ components:
       - name
       - reachable
       - state
+    CompleteSignUpRequest:
+      type: object
+      description: A sign-up link, with the new account and the name of its organization.
+      properties:
+        secret:
+          type: string
+          minLength: 1
+          description: The part of the link after `#`.
+          maxLength: 200
+        name:
+          type: string
+          default: ''
+          maxLength: 120
+        organization:
+          type: string
+          minLength: 1
+          maxLength: 80
+        password:
+          type: string
+          minLength: 1
+          maxLength: 500
+      required:
+      - organization
+      - password
+      - secret
+      additionalProperties: false
     Conformance:
       type: object
       description: The run of the conformance suite that the provider has published
@@ -21553,6 +22295,54 @@ components:
       - token
       - client-certificate
       type: string
+    Customer:
+      type: object
+      description: An organization that runs or ran a provider's packages. Simulated
+        and scratch services are not counted.
+      properties:
+        organization:
+          type: string
+        organization_name:
+          type: string
+        installs:
+          type: integer
+        managed_services:
+          type: integer
+        open_incidents:
+          type: integer
+        availability:
+          allOf:
+          - $ref: '#/components/schemas/ServiceLevel'
+          description: In the last 30 days.
+      required:
+      - availability
+      - installs
+      - managed_services
+      - open_incidents
+      - organization
+      - organization_name
+    CustomerPage:
+      type: object
+      description: A page of CustomerOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/Customer'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The maximum number of rows per page.
+      required:
+      - limit
+      - next
+      - previous
+      - results
     CustomerUsage:
       type: object
       description: An organization's usage of one plan of a package.
@@ -21875,8 +22665,8 @@ components:
       type: string
     DescribeVersionRequest:
       type: object
-      description: Changes to a version's state or release notes. Omitted fields are
-        unchanged.
+      description: Changes to a version's state, security notice or release notes.
+        Omitted fields are unchanged.
       properties:
         state:
           $ref: '#/components/schemas/VersionStateEnum'
@@ -21886,6 +22676,13 @@ components:
         successor:
           type: string
           maxLength: 100
+        security_notice:
+          type: string
+          description: Marks a security update; empty removes the mark.
+          maxLength: 500
+        affected_since:
+          type: string
+          maxLength: 60
         release_notes:
           type: string
           maxLength: 20000
@@ -21911,6 +22708,12 @@ components:
         successor:
           type: string
           description: The version or package to use in its place.
+        security_notice:
+          type: string
+          description: What it fixes, if it is a security update.
+        affected_since:
+          type: string
+          description: The oldest version with that flaw; empty for all older ones.
         channels:
           type: array
           items:
@@ -21923,6 +22726,7 @@ components:
         release_notes:
           type: string
       required:
+      - affected_since
       - app_version
       - channels
       - digest
@@ -21931,6 +22735,7 @@ components:
       - published_at
       - reason
       - release_notes
+      - security_notice
       - state
       - successor
       - version
@@ -22486,6 +23291,26 @@ components:
       - stack
       - url
       - verdict
+    Estimate:
+      type: object
+      description: The cost of a month of 730 hours. The results of a preflight and
+        of a plan have one as `price`.
+      properties:
+        monthly:
+          type: array
+          items:
+            $ref: '#/components/schemas/Money'
+        summary:
+          type: string
+        details:
+          type: array
+          items:
+            type: string
+          description: The current and the announced rates.
+      required:
+      - details
+      - monthly
+      - summary
     EventEnum:
       enum:
       - opened
@@ -24960,6 +25785,24 @@ components:
       - next
       - previous
       - results
+    ManagedUpdates:
+      type: object
+      description: How the provider that manages the service installs its rollouts,
+        unless the service has its own setting.
+      properties:
+        provider:
+          type: string
+        window:
+          allOf:
+          - $ref: '#/components/schemas/UpdateWindow'
+          nullable: true
+        needs_approval:
+          type: boolean
+          description: Rollouts skip it, as its changes need a second person.
+      required:
+      - needs_approval
+      - provider
+      - window
     ManagedVolume:
       type: object
       description: A volume that can be expanded.
@@ -25725,6 +26568,53 @@ components:
       - month
       - months
       - total
+    MonthlyStatement:
+      type: object
+      description: A month's costs and availability; the provider and the customer
+        get the same.
+      properties:
+        provider:
+          type: string
+        provider_name:
+          type: string
+        organization:
+          type: string
+        organization_name:
+          type: string
+        month:
+          type: string
+        months:
+          type: array
+          items:
+            type: string
+          description: Since the first install, newest first.
+        is_final:
+          type: boolean
+          description: The month is closed, and its figures no longer change.
+        lines:
+          type: array
+          items:
+            $ref: '#/components/schemas/CustomerUsage'
+        total:
+          $ref: '#/components/schemas/UsedAmounts'
+        services:
+          type: array
+          items:
+            $ref: '#/components/schemas/StatementService'
+        availability:
+          $ref: '#/components/schemas/ServiceLevel'
+      required:
+      - availability
+      - is_final
+      - lines
+      - month
+      - months
+      - organization
+      - organization_name
+      - provider
+      - provider_name
+      - services
+      - total
     MoveChannelRequest:
       type: object
       description: A channel, and the version that it points to from now on.
@@ -26023,6 +26913,18 @@ components:
       required:
       - name
       - services
+    NewAddressRequest:
+      type: object
+      description: The address of a new account.
+      properties:
+        email:
+          type: string
+          format: email
+          minLength: 1
+          maxLength: 254
+      required:
+      - email
+      additionalProperties: false
     NewFactor:
       type: object
       description: Recovery codes, shown only once; empty if the earlier ones stay
@@ -27819,6 +28721,38 @@ components:
       - summary
       - title
       - values
+    PlanEstimate:
+      type: object
+      description: The cost of a new service or stack with a plan's own sizes.
+      properties:
+        monthly:
+          type: array
+          items:
+            $ref: '#/components/schemas/Money'
+        summary:
+          type: string
+        details:
+          type: array
+          items:
+            type: string
+          description: The current and the announced rates.
+        plan:
+          type: string
+      required:
+      - details
+      - monthly
+      - plan
+      - summary
+    PlanEstimates:
+      type: object
+      description: The plans that have a price.
+      properties:
+        plans:
+          type: array
+          items:
+            $ref: '#/components/schemas/PlanEstimate'
+      required:
+      - plans
     PlanMoveRequest:
       type: object
       description: The cluster to move to.
@@ -28210,6 +29144,11 @@ components:
       type: object
       description: An organization, without its contents.
       properties:
+        has_sign_up_limits:
+          type: boolean
+          description: Return whether the limits for people who signed up by themselves
+            apply.
+          readOnly: true
         slug:
           type: string
         name:
@@ -28227,6 +29166,7 @@ components:
           readOnly: true
       required:
       - created_at
+      - has_sign_up_limits
       - member_count
       - name
       - owners
@@ -28257,6 +29197,11 @@ components:
       type: object
       description: A person's account.
       properties:
+        has_sign_up_limits:
+          type: boolean
+          description: Return whether the limits for people who signed up by themselves
+            apply.
+          readOnly: true
         id:
           type: string
           format: uuid
@@ -28282,6 +29227,7 @@ components:
             $ref: '#/components/schemas/OwnOrganization'
       required:
       - email
+      - has_sign_up_limits
       - id
       - is_active
       - is_address_confirmed
@@ -28747,9 +29693,16 @@ components:
         since:
           type: string
           format: date-time
+        notice_until:
+          type: string
+          format: date-time
+          nullable: true
+          description: If it is a rise for a service installed before `since`, it
+            applies from this time.
       required:
       - currency
       - id
+      - notice_until
       - per_cpu_hour
       - per_hour
       - per_memory_hour
@@ -29272,6 +30225,9 @@ components:
           type: string
           nullable: true
           description: The kind of cluster, such as EKS; null when not known.
+        is_simulated:
+          type: boolean
+          description: It is on a practice cluster.
         installed_at:
           type: string
           format: date-time
@@ -29279,6 +30235,7 @@ components:
       - cause
       - cloud
       - installed_at
+      - is_simulated
       - organization
       - organization_name
       - package
@@ -29509,6 +30466,90 @@ components:
       - refusal
       - requires_tls_inside
       - uri
+    PublicPackage:
+      type: object
+      description: What anybody may know about a public package.
+      properties:
+        reference:
+          type: string
+        name:
+          type: string
+        title:
+          type: string
+        summary:
+          type: string
+        category:
+          type: string
+        provider:
+          type: string
+        provider_name:
+          type: string
+        icon_url:
+          type: string
+          description: Return the URL of the icon.
+          readOnly: true
+        offers_management:
+          type: boolean
+          description: Return whether its provider offers to manage it.
+          readOnly: true
+        plans:
+          type: array
+          items:
+            $ref: '#/components/schemas/PublicPlan'
+          readOnly: true
+          description: Empty unless the request names the package.
+      required:
+      - category
+      - icon_url
+      - name
+      - offers_management
+      - plans
+      - provider
+      - provider_name
+      - reference
+      - summary
+      - title
+    PublicPackagePage:
+      type: object
+      description: A page of PublicPackageOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/PublicPackage'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The maximum number of rows per page.
+      required:
+      - limit
+      - next
+      - previous
+      - results
+    PublicPlan:
+      type: object
+      description: A plan, without its values.
+      properties:
+        name:
+          type: string
+        title:
+          type: string
+        summary:
+          type: string
+        price:
+          type: string
+          nullable: true
+          description: What a month costs, as a sentence; null without a price.
+      required:
+      - name
+      - price
+      - summary
+      - title
     PublishFileRequest:
       type: object
       description: A chart's archive as a file.
@@ -29605,6 +30646,12 @@ components:
         successor:
           type: string
           description: The version or package to use in its place.
+        security_notice:
+          type: string
+          description: What it fixes, if it is a security update.
+        affected_since:
+          type: string
+          description: The oldest version with that flaw; empty for all older ones.
         channels:
           type: array
           items:
@@ -29615,6 +30662,7 @@ components:
         provider:
           type: string
       required:
+      - affected_since
       - app_version
       - channels
       - digest
@@ -29622,6 +30670,7 @@ components:
       - provider
       - published_at
       - reason
+      - security_notice
       - state
       - successor
       - version
@@ -31253,6 +32302,11 @@ components:
           readOnly: true
         max_failures:
           type: integer
+        broken_first:
+          type: boolean
+        is_catching_up:
+          type: boolean
+          description: It is done, and still upgrades the services that it skipped.
         started_by:
           type: string
           nullable: true
@@ -31277,10 +32331,12 @@ components:
             $ref: '#/components/schemas/RolloutCause'
           readOnly: true
       required:
+      - broken_first
       - causes
       - created_at
       - ended_at
       - id
+      - is_catching_up
       - max_failures
       - package
       - services
@@ -31500,6 +32556,20 @@ components:
       - schedule
       - request
       type: string
+    RunningEstimate:
+      type: object
+      description: The cost of a service or stack at its present size.
+      properties:
+        has_prices:
+          type: boolean
+          description: Whether this or any other plan has a price.
+        price:
+          allOf:
+          - $ref: '#/components/schemas/Estimate'
+          nullable: true
+      required:
+      - has_prices
+      - price
     Sample:
       type: object
       description: What exists of an organization's sample. Without one, all fields
@@ -32242,6 +33312,42 @@ components:
       - started_at
       - state
       - updates
+    ServiceLevel:
+      type: object
+      description: The availability of one or more services while they were managed.
+      properties:
+        percent:
+          type: number
+          format: double
+          nullable: true
+          description: Rounded down; null without observed time.
+        targets:
+          type: array
+          items:
+            type: number
+            format: double
+          description: Those of their plans, lowest first.
+        below_target:
+          type: integer
+          description: How many of the services have missed their own target.
+        observed_seconds:
+          type: integer
+        down_seconds:
+          type: integer
+        outages:
+          type: integer
+        seconds_to_recover:
+          type: integer
+          nullable: true
+          description: The mean of the outages that have ended.
+      required:
+      - below_target
+      - down_seconds
+      - observed_seconds
+      - outages
+      - percent
+      - seconds_to_recover
+      - targets
     ServiceManagement:
       type: object
       description: Whether a service can be managed by its provider; `grant` is null
@@ -33151,18 +34257,18 @@ components:
       type: object
       description: A visit to the provider of an organization, or of the portal.
       properties:
-        organization:
-          type: string
-          default: ''
-          maxLength: 40
-        purpose:
-          $ref: '#/components/schemas/PurposeEnum'
         next:
           type: string
           minLength: 1
           default: /
           description: The path to open afterwards.
           maxLength: 1000
+        organization:
+          type: string
+          default: ''
+          maxLength: 40
+        purpose:
+          $ref: '#/components/schemas/PurposeEnum'
       required:
       - purpose
       additionalProperties: false
@@ -33198,6 +34304,116 @@ components:
       - groups
       - roles
       - warnings
+    SignUpInvitation:
+      type: object
+      description: A new invitation. Its link cannot be retrieved again.
+      properties:
+        link:
+          type: string
+          format: uri
+        expires_at:
+          type: string
+          format: date-time
+      required:
+      - expires_at
+      - link
+    SignUpLimit:
+      type: object
+      description: A limit for people who signed up by themselves.
+      properties:
+        what:
+          type: string
+        most:
+          type: integer
+      required:
+      - most
+      - what
+    SignUpLink:
+      type: object
+      description: Whom a sign-up link is for.
+      properties:
+        email:
+          type: string
+          format: email
+        next:
+          type: string
+          description: The path to open afterwards.
+        expires_at:
+          type: string
+          format: date-time
+      required:
+      - email
+      - expires_at
+      - next
+    SignUpRequest:
+      type: object
+      description: The address that gets a sign-up link.
+      properties:
+        email:
+          type: string
+          format: email
+          minLength: 1
+          maxLength: 254
+        next:
+          type: string
+          minLength: 1
+          default: /
+          description: The path to open afterwards.
+          maxLength: 1000
+      required:
+      - email
+      additionalProperties: false
+    SignUpSettings:
+      type: object
+      description: Who may sign up, and what prevents it.
+      properties:
+        admits:
+          $ref: '#/components/schemas/AdmitsEnum'
+        domains:
+          type: array
+          items:
+            type: string
+        is_catalog_public:
+          type: boolean
+        obstacles:
+          type: array
+          items:
+            type: string
+          description: Nobody can sign up while there is one.
+        limits:
+          type: array
+          items:
+            $ref: '#/components/schemas/SignUpLimit'
+        invitations:
+          type: array
+          items:
+            $ref: '#/components/schemas/SignUpLink'
+      required:
+      - admits
+      - domains
+      - invitations
+      - is_catalog_public
+      - limits
+      - obstacles
+    SignUpSettingsRequest:
+      type: object
+      description: Changes of the sign-up settings.
+      properties:
+        admits:
+          $ref: '#/components/schemas/AdmitsEnum'
+        domains:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 253
+            pattern: ^[A-Za-z0-9-]+(\.[A-Za-z0-9-]+)+$
+          description: The mail domains that `domains` admits, without their subdomains.
+          maxItems: 50
+        is_catalog_public:
+          type: boolean
+      minProperties: 1
+      additionalProperties: false
     Size:
       type: object
       description: 'A size in the service''s custom values that overrides a plan:
@@ -33742,6 +34958,11 @@ components:
           default: 3
           description: The rollout stops at this many failures. Concurrent upgrades
             are limited to the failures remaining.
+        broken_first:
+          type: boolean
+          default: false
+          description: Failed and degraded services join the first stage, and are
+            upgraded before the rest.
       required:
       - package
       - version
@@ -33766,6 +34987,64 @@ components:
       - cancelled
       - expired
       type: string
+    StatementProvider:
+      type: object
+      description: A provider from which an organization has statements.
+      properties:
+        slug:
+          type: string
+        name:
+          type: string
+      required:
+      - name
+      - slug
+    StatementProviderPage:
+      type: object
+      description: A page of StatementProviderOut.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/StatementProvider'
+        next:
+          type: string
+          nullable: true
+        previous:
+          type: string
+          nullable: true
+        limit:
+          type: integer
+          description: The maximum number of rows per page.
+      required:
+      - limit
+      - next
+      - previous
+      - results
+    StatementService:
+      type: object
+      description: A service in the part of a month that its grant covers.
+      properties:
+        name:
+          type: string
+        package:
+          type: string
+        plan:
+          type: string
+        managed_from:
+          type: string
+          format: date-time
+        managed_until:
+          type: string
+          format: date-time
+        availability:
+          $ref: '#/components/schemas/ServiceLevel'
+      required:
+      - availability
+      - managed_from
+      - managed_until
+      - name
+      - package
+      - plan
     Step:
       type: object
       description: One named step.
@@ -34697,6 +35976,10 @@ components:
         problem:
           type: string
           description: Why automatic updates are not installed although they are allowed.
+        managed:
+          allOf:
+          - $ref: '#/components/schemas/ManagedUpdates'
+          nullable: true
         last:
           allOf:
           - $ref: '#/components/schemas/LastOffer'
@@ -34707,6 +35990,7 @@ components:
       - backup
       - last
       - level
+      - managed
       - policy
       - problem
       - watch_minutes
@@ -34991,17 +36275,25 @@ components:
         successor:
           type: string
           description: The version or package to use in its place.
+        security_notice:
+          type: string
+          description: What it fixes, if it is a security update.
+        affected_since:
+          type: string
+          description: The oldest version with that flaw; empty for all older ones.
         channels:
           type: array
           items:
             type: string
           readOnly: true
       required:
+      - affected_since
       - app_version
       - channels
       - digest
       - published_at
       - reason
+      - security_notice
       - state
       - successor
       - version
@@ -35027,6 +36319,18 @@ components:
       - deprecated
       - withdrawn
       type: string
+    VisitorOptions:
+      type: object
+      description: What somebody without an account can do.
+      properties:
+        is_open:
+          type: boolean
+          description: Whether people can sign up now.
+        is_catalog_public:
+          type: boolean
+      required:
+      - is_catalog_public
+      - is_open
     Volume:
       type: object
       description: A volume that was kept, with when it was created and since when

@@ -15,6 +15,7 @@ from django.db.models.fields.json import KT
 from django.db.models.functions import Cast
 from django.utils import timezone
 
+from anywhere.accounts import sign_up_limits
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
 from anywhere.lib.errors import UserFault
@@ -81,6 +82,7 @@ def save_upload(organization: Organization, archive: bytes) -> SourceUpload:
     stored = SourceUpload.objects.filter(organization=organization).aggregate(total=Sum("bytes", default=0))["total"]
     if stored + len(archive) > ALL_UPLOADS_MIB << 20:
         raise errors.uploads_full(ALL_UPLOADS_MIB)
+    sign_up_limits.use_storage(organization, archive)
     return SourceUpload.objects.create(organization=organization, archive=archive, bytes=len(archive))
 
 

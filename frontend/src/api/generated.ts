@@ -335,6 +335,23 @@ export interface paths {
         patch: operations["admin_people_change"];
         trace?: never;
     };
+    "/api/v1/admin/people/{id}/lift-limits/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Lift the limits of the person, and of the organizations that they own. */
+        post: operations["admin_people_lift_limits"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/people/{id}/reset-link/": {
         parameters: {
             query?: never;
@@ -346,6 +363,58 @@ export interface paths {
         put?: never;
         /** @description Return a one-time link to pass on to the person. Their password works until they use it. */
         post: operations["admin_people_reset_link"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/sign-up/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the settings with their obstacles, the limits and the pending invitations. */
+        get: operations["admin_sign_up_show"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /** @description Change the settings. Sign-up cannot be turned on while there is an obstacle. */
+        patch: operations["admin_sign_up_change"];
+        trace?: never;
+    };
+    "/api/v1/admin/sign-up/invite/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return a one-time link to pass on; with a mail server, the person also gets one by mail. */
+        post: operations["admin_sign_up_invite"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/sign-up/withdraw/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Withdraw the invitation; its links stop working. */
+        post: operations["admin_sign_up_withdraw"];
         delete?: never;
         options?: never;
         head?: never;
@@ -570,6 +639,58 @@ export interface paths {
         put?: never;
         /** @description Finish the sign-in with a code or a passkey, or sign in with a passkey alone. */
         post: operations["session_send_factor"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/auth/sign-up/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return whether visitors can sign up and read the catalogue. */
+        get: operations["sign_up_options"];
+        put?: never;
+        /** @description Mail a link. The response is the same for an address that has an account. */
+        post: operations["sign_up_request"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/auth/sign-up/complete/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Create the account, and return the organization that it owns. */
+        post: operations["sign_up_complete"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/auth/sign-up/inspect/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the link's address; the link stays valid. */
+        post: operations["sign_up_inspect"];
         delete?: never;
         options?: never;
         head?: never;
@@ -820,7 +941,7 @@ export interface paths {
         delete?: never;
         options?: never;
         head?: never;
-        /** @description List, deprecate or withdraw a version, or set its release notes. Requires an owner. */
+        /** @description List, deprecate or withdraw a version, or set its security notice or release notes. Requires an owner. */
         patch: operations["packages_describe_version"];
         trace?: never;
     };
@@ -852,6 +973,40 @@ export interface paths {
         };
         /** @description Return the schema, the values with their comments, the plans, and the paths of secret values. */
         get: operations["packages_form"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/catalog/public/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a page of packages by title, or one package with its plans and prices. */
+        get: operations["public_packages_list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/catalog/public/icon/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a sandboxed SVG; a placeholder for a package that is unknown or not public. */
+        get: operations["public_packages_icon"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2450,6 +2605,57 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/organizations/{org}/statements/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a page of the providers whose packages it has installed, outside of practice clusters. */
+        get: operations["statements_list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/statements/{provider}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the month's costs and the availability of managed services, as the provider sees them too. */
+        get: operations["statements_show"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/organizations/{org}/statements/{provider}/export/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the month's statement as CSV. */
+        get: operations["statements_export"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/organizations/{org}/teams/": {
         parameters: {
             query?: never;
@@ -2765,6 +2971,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/providers/{provider}/packages/{name}/estimate/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the monthly cost of each plan; that of a stack is the sum of its members. */
+        get: operations["packages_estimate"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/providers/{provider}/packages/{name}/icon/": {
         parameters: {
             query?: never;
@@ -2850,6 +3073,7 @@ export interface paths {
         /**
          * @description Set the price of a plan from now or a later time. Requires an owner of the provider's organization.
          *
+         *     A rise reaches existing services 30 days after this request at the earliest.
          *     For packages from a repository shared with everybody, it requires an administrator of the portal.
          */
         post: operations["prices_set"];
@@ -2925,7 +3149,7 @@ export interface paths {
         delete?: never;
         options?: never;
         head?: never;
-        /** @description List, deprecate or withdraw a version, or set its release notes. Requires an owner. */
+        /** @description List, deprecate or withdraw a version, or set its security notice or release notes. Requires an owner. */
         patch: operations["provider_packages_describe_version"];
         trace?: never;
     };
@@ -3008,6 +3232,57 @@ export interface paths {
         };
         /** @description Return the index.yaml of a Helm repository, with the versions that the person may install. */
         get: operations["providers_chart_index"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/providers/{slug}/customers/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return a page of customers: those with the most open incidents first, then by name. */
+        get: operations["customers_list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/providers/{slug}/customers/{customer}/statement/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the month's costs and the availability of managed services, as the customer sees them too. */
+        get: operations["customers_statement"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/providers/{slug}/customers/{customer}/statement/export/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the month's statement as CSV. */
+        get: operations["customers_statement_export"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4083,6 +4358,23 @@ export interface paths {
         };
         /** @description Return the lines so far. */
         get: operations["builds_log"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/services/{id}/estimate/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return its monthly cost at the rates that it pays, and the rates that are announced. */
+        get: operations["services_estimate"];
         put?: never;
         post?: never;
         delete?: never;
@@ -5512,6 +5804,23 @@ export interface paths {
         patch: operations["stacks_patch"];
         trace?: never;
     };
+    "/api/v1/stacks/{id}/estimate/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the monthly cost of its services together. */
+        get: operations["stacks_estimate"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/stacks/{id}/plan/": {
         parameters: {
             query?: never;
@@ -5764,6 +6073,8 @@ export interface components {
             port: number;
             protocol?: components["schemas"]["ProtocolEnum"];
         };
+        /** @enum {string} */
+        AdmitsEnum: "off" | "open" | "domains";
         /** @description The release to adopt. */
         AdoptRequest: {
             name: string;
@@ -6738,6 +7049,15 @@ export interface components {
             reachable: boolean | null;
             counts: components["schemas"]["VerdictCounts"];
         };
+        /** @description A sign-up link, with the new account and the name of its organization. */
+        CompleteSignUpRequest: {
+            /** @description The part of the link after `#`. */
+            secret: string;
+            /** @default  */
+            name?: string;
+            organization: string;
+            password: string;
+        };
         /** @description The run of the conformance suite that the provider has published with a version. */
         Conformance: {
             plan: string;
@@ -7033,6 +7353,24 @@ export interface components {
         };
         /** @enum {string} */
         CredentialEnum: "token" | "client-certificate";
+        /** @description An organization that runs or ran a provider's packages. Simulated and scratch services are not counted. */
+        Customer: {
+            organization: string;
+            organization_name: string;
+            installs: number;
+            managed_services: number;
+            open_incidents: number;
+            /** @description In the last 30 days. */
+            availability: components["schemas"]["ServiceLevel"];
+        };
+        /** @description A page of CustomerOut. */
+        CustomerPage: {
+            results: components["schemas"]["Customer"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The maximum number of rows per page. */
+            limit: number;
+        };
         /** @description An organization's usage of one plan of a package. */
         CustomerUsage: {
             /**
@@ -7169,11 +7507,14 @@ export interface components {
         DeploymentStateEnum: "queued" | "building" | "deploying" | "live" | "superseded" | "failed" | "cancelled";
         /** @enum {string} */
         DeploymentTriggerEnum: "install" | "change" | "manual" | "webhook" | "poll" | "promotion";
-        /** @description Changes to a version's state or release notes. Omitted fields are unchanged. */
+        /** @description Changes to a version's state, security notice or release notes. Omitted fields are unchanged. */
         DescribeVersionRequest: {
             state?: components["schemas"]["VersionStateEnum"];
             reason?: string;
             successor?: string;
+            /** @description Marks a security update; empty removes the mark. */
+            security_notice?: string;
+            affected_since?: string;
             release_notes?: string;
         };
         /** @description A version with its state and release notes. */
@@ -7188,6 +7529,10 @@ export interface components {
             reason: string;
             /** @description The version or package to use in its place. */
             successor: string;
+            /** @description What it fixes, if it is a security update. */
+            security_notice: string;
+            /** @description The oldest version with that flaw; empty for all older ones. */
+            affected_since: string;
             readonly channels: string[];
             package: string;
             provider: string;
@@ -7417,6 +7762,13 @@ export interface components {
             is_app: boolean;
             /** @description It is in another namespace, and one of the others is bound to it. */
             is_outside: boolean;
+        };
+        /** @description The cost of a month of 730 hours. The results of a preflight and of a plan have one as `price`. */
+        Estimate: {
+            monthly: components["schemas"]["Money"][];
+            summary: string;
+            /** @description The current and the announced rates. */
+            details: string[];
         };
         /** @enum {string} */
         EventEnum: "opened" | "worse" | "reminder" | "unsteady" | "resolved";
@@ -8382,6 +8734,13 @@ export interface components {
             /** @description The maximum number of rows per page. */
             limit: number;
         };
+        /** @description How the provider that manages the service installs its rollouts, unless the service has its own setting. */
+        ManagedUpdates: {
+            provider: string;
+            window: components["schemas"]["UpdateWindow"] | null;
+            /** @description Rollouts skip it, as its changes need a second person. */
+            needs_approval: boolean;
+        };
         /** @description A volume that can be expanded. */
         ManagedVolume: {
             name: string;
@@ -8683,6 +9042,22 @@ export interface components {
             /** @description The lines are truncated; the export has all of them. */
             cut: boolean;
         };
+        /** @description A month's costs and availability; the provider and the customer get the same. */
+        MonthlyStatement: {
+            provider: string;
+            provider_name: string;
+            organization: string;
+            organization_name: string;
+            month: string;
+            /** @description Since the first install, newest first. */
+            months: string[];
+            /** @description The month is closed, and its figures no longer change. */
+            is_final: boolean;
+            lines: components["schemas"]["CustomerUsage"][];
+            total: components["schemas"]["UsedAmounts"];
+            services: components["schemas"]["StatementService"][];
+            availability: components["schemas"]["ServiceLevel"];
+        };
         /** @description A channel, and the version that it points to from now on. */
         MoveChannelRequest: {
             name: string;
@@ -8801,6 +9176,11 @@ export interface components {
         NamespaceTotal: {
             name: string;
             services: number;
+        };
+        /** @description The address of a new account. */
+        NewAddressRequest: {
+            /** Format: email */
+            email: string;
         };
         /** @description Recovery codes, shown only once; empty if the earlier ones stay valid. */
         NewFactor: {
@@ -9477,6 +9857,18 @@ export interface components {
                 [key: string]: unknown;
             };
         };
+        /** @description The cost of a new service or stack with a plan's own sizes. */
+        PlanEstimate: {
+            monthly: components["schemas"]["Money"][];
+            summary: string;
+            /** @description The current and the announced rates. */
+            details: string[];
+            plan: string;
+        };
+        /** @description The plans that have a price. */
+        PlanEstimates: {
+            plans: components["schemas"]["PlanEstimate"][];
+        };
         /** @description The cluster to move to. */
         PlanMoveRequest: {
             /** @description Its id or name. */
@@ -9648,6 +10040,8 @@ export interface components {
         };
         /** @description An organization, without its contents. */
         PortalOrganization: {
+            /** @description Return whether the limits for people who signed up by themselves apply. */
+            readonly has_sign_up_limits: boolean;
             slug: string;
             name: string;
             /** Format: date-time */
@@ -9666,6 +10060,8 @@ export interface components {
         };
         /** @description A person's account. */
         PortalPerson: {
+            /** @description Return whether the limits for people who signed up by themselves apply. */
+            readonly has_sign_up_limits: boolean;
             /** Format: uuid */
             id: string;
             /** Format: email */
@@ -9887,6 +10283,11 @@ export interface components {
             per_storage_month: string;
             /** Format: date-time */
             since: string;
+            /**
+             * Format: date-time
+             * @description If it is a rise for a service installed before `since`, it applies from this time.
+             */
+            notice_until: string | null;
         };
         /** @description A page of PriceOut. */
         PricePage: {
@@ -10097,6 +10498,8 @@ export interface components {
             since: string | null;
             /** @description The kind of cluster, such as EKS; null when not known. */
             cloud: string | null;
+            /** @description It is on a practice cluster. */
+            is_simulated: boolean;
             /** Format: date-time */
             installed_at: string;
         };
@@ -10190,6 +10593,38 @@ export interface components {
             /** @description Once it is public, all its clients need TLS. */
             requires_tls_inside: boolean;
         };
+        /** @description What anybody may know about a public package. */
+        PublicPackage: {
+            reference: string;
+            name: string;
+            title: string;
+            summary: string;
+            category: string;
+            provider: string;
+            provider_name: string;
+            /** @description Return the URL of the icon. */
+            readonly icon_url: string;
+            /** @description Return whether its provider offers to manage it. */
+            readonly offers_management: boolean;
+            /** @description Empty unless the request names the package. */
+            readonly plans: components["schemas"]["PublicPlan"][];
+        };
+        /** @description A page of PublicPackageOut. */
+        PublicPackagePage: {
+            results: components["schemas"]["PublicPackage"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The maximum number of rows per page. */
+            limit: number;
+        };
+        /** @description A plan, without its values. */
+        PublicPlan: {
+            name: string;
+            title: string;
+            summary: string;
+            /** @description What a month costs, as a sentence; null without a price. */
+            price: string | null;
+        };
         /** @description A chart's archive as a file. */
         PublishFileRequest: {
             /**
@@ -10242,6 +10677,10 @@ export interface components {
             reason: string;
             /** @description The version or package to use in its place. */
             successor: string;
+            /** @description What it fixes, if it is a security update. */
+            security_notice: string;
+            /** @description The oldest version with that flaw; empty for all older ones. */
+            affected_since: string;
             readonly channels: string[];
             package: string;
             provider: string;
@@ -10944,6 +11383,9 @@ export interface components {
             /** @description Return the watch time in minutes. */
             readonly watch_minutes: number;
             max_failures: number;
+            broken_first: boolean;
+            /** @description It is done, and still upgrades the services that it skipped. */
+            is_catching_up: boolean;
             started_by?: string | null;
             /** Format: date-time */
             created_at: string;
@@ -11038,6 +11480,12 @@ export interface components {
         };
         /** @enum {string} */
         RunTriggerEnum: "change" | "schedule" | "request";
+        /** @description The cost of a service or stack at its present size. */
+        RunningEstimate: {
+            /** @description Whether this or any other plan has a price. */
+            has_prices: boolean;
+            price: components["schemas"]["Estimate"] | null;
+        };
         /** @description What exists of an organization's sample. Without one, all fields are null. */
         Sample: {
             /** @description The name of its project. */
@@ -11323,6 +11771,23 @@ export interface components {
             /** Format: date-time */
             recovered_at: string | null;
             updates: components["schemas"]["IncidentUpdate"][];
+        };
+        /** @description The availability of one or more services while they were managed. */
+        ServiceLevel: {
+            /**
+             * Format: double
+             * @description Rounded down; null without observed time.
+             */
+            percent: number | null;
+            /** @description Those of their plans, lowest first. */
+            targets: number[];
+            /** @description How many of the services have missed their own target. */
+            below_target: number;
+            observed_seconds: number;
+            down_seconds: number;
+            outages: number;
+            /** @description The mean of the outages that have ended. */
+            seconds_to_recover: number | null;
         };
         /** @description Whether a service can be managed by its provider; `grant` is null unless it is. */
         ServiceManagement: {
@@ -11665,14 +12130,14 @@ export interface components {
         };
         /** @description A visit to the provider of an organization, or of the portal. */
         SignOnStartRequest: {
-            /** @default  */
-            organization?: string;
-            purpose: components["schemas"]["PurposeEnum"];
             /**
              * @description The path to open afterwards.
              * @default /
              */
             next?: string;
+            /** @default  */
+            organization?: string;
+            purpose: components["schemas"]["PurposeEnum"];
         };
         /** @description The claims of a test sign-in, and the roles that the current mappings give them. */
         SignOnTest: {
@@ -11685,6 +12150,54 @@ export interface components {
             groups: string[];
             roles: components["schemas"]["MappedRole"][];
             warnings: string[];
+        };
+        /** @description A new invitation. Its link cannot be retrieved again. */
+        SignUpInvitation: {
+            /** Format: uri */
+            link: string;
+            /** Format: date-time */
+            expires_at: string;
+        };
+        /** @description A limit for people who signed up by themselves. */
+        SignUpLimit: {
+            what: string;
+            most: number;
+        };
+        /** @description Whom a sign-up link is for. */
+        SignUpLink: {
+            /** Format: email */
+            email: string;
+            /** @description The path to open afterwards. */
+            next: string;
+            /** Format: date-time */
+            expires_at: string;
+        };
+        /** @description The address that gets a sign-up link. */
+        SignUpRequest: {
+            /** Format: email */
+            email: string;
+            /**
+             * @description The path to open afterwards.
+             * @default /
+             */
+            next?: string;
+        };
+        /** @description Who may sign up, and what prevents it. */
+        SignUpSettings: {
+            admits: components["schemas"]["AdmitsEnum"];
+            domains: string[];
+            is_catalog_public: boolean;
+            /** @description Nobody can sign up while there is one. */
+            obstacles: string[];
+            limits: components["schemas"]["SignUpLimit"][];
+            invitations: components["schemas"]["SignUpLink"][];
+        };
+        /** @description Changes of the sign-up settings. */
+        SignUpSettingsRequest: {
+            admits?: components["schemas"]["AdmitsEnum"];
+            /** @description The mail domains that `domains` admits, without their subdomains. */
+            domains?: string[];
+            is_catalog_public?: boolean;
         };
         /** @description A size in the service's custom values that overrides a plan: `now` is the current size, `plan` the plan's. */
         Size: {
@@ -11917,6 +12430,11 @@ export interface components {
              * @default 3
              */
             max_failures?: number;
+            /**
+             * @description Failed and degraded services join the first stage, and are upgraded before the rest.
+             * @default false
+             */
+            broken_first?: boolean;
         };
         /** @description `reason` is shown in the run history. */
         StartRunRequest: {
@@ -11927,6 +12445,30 @@ export interface components {
         };
         /** @enum {string} */
         State822Enum: "waiting" | "joined" | "cancelled" | "expired";
+        /** @description A provider from which an organization has statements. */
+        StatementProvider: {
+            slug: string;
+            name: string;
+        };
+        /** @description A page of StatementProviderOut. */
+        StatementProviderPage: {
+            results: components["schemas"]["StatementProvider"][];
+            next: string | null;
+            previous: string | null;
+            /** @description The maximum number of rows per page. */
+            limit: number;
+        };
+        /** @description A service in the part of a month that its grant covers. */
+        StatementService: {
+            name: string;
+            package: string;
+            plan: string;
+            /** Format: date-time */
+            managed_from: string;
+            /** Format: date-time */
+            managed_until: string;
+            availability: components["schemas"]["ServiceLevel"];
+        };
         /** @description One named step. */
         Step: {
             name: string;
@@ -12304,6 +12846,7 @@ export interface components {
             allowed_by: string | null;
             /** @description Why automatic updates are not installed although they are allowed. */
             problem: string;
+            managed: components["schemas"]["ManagedUpdates"] | null;
             last: components["schemas"]["LastOffer"] | null;
         };
         /** @description A chart being imported into the catalogue. Package, version and channel are known after the import. */
@@ -12432,6 +12975,10 @@ export interface components {
             reason: string;
             /** @description The version or package to use in its place. */
             successor: string;
+            /** @description What it fixes, if it is a security update. */
+            security_notice: string;
+            /** @description The oldest version with that flaw; empty for all older ones. */
+            affected_since: string;
             readonly channels: string[];
         };
         /** @description The installs of a version, and their health. */
@@ -12442,6 +12989,12 @@ export interface components {
         };
         /** @enum {string} */
         VersionStateEnum: "draft" | "checked" | "listed" | "deprecated" | "withdrawn";
+        /** @description What somebody without an account can do. */
+        VisitorOptions: {
+            /** @description Whether people can sign up now. */
+            is_open: boolean;
+            is_catalog_public: boolean;
+        };
         /** @description A volume that was kept, with when it was created and since when it has been kept. */
         Volume: {
             /** Format: uuid */
@@ -13494,6 +14047,45 @@ export interface operations {
             };
         };
     };
+    admin_people_lift_limits: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PortalPerson"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     admin_people_reset_link: {
         parameters: {
             query?: never;
@@ -13521,6 +14113,142 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["ResetLink"];
                 };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_sign_up_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignUpSettings"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_sign_up_change: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["SignUpSettingsRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignUpSettings"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_sign_up_invite: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewAddressRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignUpInvitation"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    admin_sign_up_withdraw: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewAddressRequest"];
+            };
+        };
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A refusal, with a stable code. */
             default: {
@@ -14030,6 +14758,129 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Session"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    sign_up_options: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VisitorOptions"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    sign_up_request: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SignUpRequest"];
+            };
+        };
+        responses: {
+            /** @description No response body */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    sign_up_complete: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CompleteSignUpRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OrganizationName"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    sign_up_inspect: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LinkSecretRequest"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignUpLink"];
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -14840,6 +15691,74 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Form"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_packages_list: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+                /** @description One package, as `provider/name`. */
+                package?: string;
+                /** @description A part of the name, title or summary. */
+                q?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PublicPackagePage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_packages_icon: {
+        parameters: {
+            query?: {
+                /** @description One package, as `provider/name`. */
+                package?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/svg+xml": string;
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -19412,6 +20331,109 @@ export interface operations {
             };
         };
     };
+    statements_list: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                org: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StatementProviderPage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    statements_show: {
+        parameters: {
+            query?: {
+                /** @description Such as 2026-12, in UTC. Default: the current month. */
+                month?: string;
+            };
+            header?: never;
+            path: {
+                org: string;
+                provider: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MonthlyStatement"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    statements_export: {
+        parameters: {
+            query?: {
+                /** @description Such as 2026-12, in UTC. Default: the current month. */
+                month?: string;
+            };
+            header?: never;
+            path: {
+                org: string;
+                provider: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     teams_list: {
         parameters: {
             query?: {
@@ -20373,6 +21395,42 @@ export interface operations {
             };
         };
     };
+    packages_estimate: {
+        parameters: {
+            query?: {
+                /** @description Default: the newest. */
+                version?: string;
+                /** @description Members of a stack to leave out, separated by commas. */
+                without?: string;
+            };
+            header?: never;
+            path: {
+                name: string;
+                provider: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PlanEstimates"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     provider_packages_icon: {
         parameters: {
             query?: {
@@ -21164,6 +22222,111 @@ export interface operations {
                     "application/yaml": {
                         [key: string]: unknown;
                     };
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    customers_list: {
+        parameters: {
+            query?: {
+                /** @description `next` or `previous` of a page, or the cursor in it. */
+                cursor?: string;
+                /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
+                limit?: number;
+                /** @description Only those whose name has this text. */
+                q?: string;
+            };
+            header?: never;
+            path: {
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CustomerPage"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    customers_statement: {
+        parameters: {
+            query?: {
+                /** @description Such as 2026-12, in UTC. Default: the current month. */
+                month?: string;
+            };
+            header?: never;
+            path: {
+                customer: string;
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MonthlyStatement"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    customers_statement_export: {
+        parameters: {
+            query?: {
+                /** @description Such as 2026-12, in UTC. Default: the current month. */
+                month?: string;
+            };
+            header?: never;
+            path: {
+                customer: string;
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -23943,6 +25106,36 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["DeploymentLog"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    services_estimate: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RunningEstimate"];
                 };
             };
             /** @description A refusal, with a stable code. */
@@ -27582,6 +28775,36 @@ export interface operations {
                 };
                 content: {
                     "application/problem+json": components["schemas"]["ChangedMeanwhile"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    stacks_estimate: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RunningEstimate"];
                 };
             };
             /** @description A refusal, with a stable code. */

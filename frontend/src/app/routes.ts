@@ -5,6 +5,7 @@ import { activityRoutes, portalAuditRoute } from '../features/activity/routes'
 import { administrationRoutes } from '../features/administration/routes'
 import { channelsRoute, inboxRoutes } from '../features/alerts/routes'
 import { authenticationRoute, authRoutes, portalSignInRoute } from '../features/auth/routes'
+import { publicCatalogueRoutes } from '../features/catalog/public-routes'
 import { catalogRoutes } from '../features/catalog/routes'
 import { clusterRoutes, quotasRoute } from '../features/clusters/routes'
 import { homeRoutes } from '../features/home/routes'
@@ -55,6 +56,7 @@ export const routeTree = rootRoute.addChildren([
   ...authRoutes,
   launchRoute,
   ...linkRoutes,
+  ...publicCatalogueRoutes,
   appRoute.addChildren([
     startRoute,
     deviceRoute,

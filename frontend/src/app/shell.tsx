@@ -8,6 +8,7 @@ import { Icon } from '../components/icon'
 import { useFillTimeZone } from '../lib/account'
 import { useFollowOrganization } from '../lib/follow-organization'
 import { useLimit, worksWithLimit } from '../lib/limit'
+import { pendingInstall } from '../lib/pending-install'
 import { rememberOrg, useMe, useOrg } from '../lib/session'
 import { BottomBar } from './bottom-bar'
 import { useFocusInView } from './focus-in-view'
@@ -19,6 +20,7 @@ import { useContexts } from './use-contexts'
 
 const CommandPalette = lazy(() => import('./command-palette'))
 const RequirementPage = lazy(() => import('../features/auth/requirement-page'))
+const PendingInstallNote = lazy(() => import('./pending-install-note'))
 const LimitedPage = lazy(() => import('./limited-page'))
 const KeyList = lazy(() => import('./key-list'))
 
@@ -59,6 +61,11 @@ export function Shell(): ReactElement {
           {inOrganization && <NewMenu className="btn new" />}
         </header>
         <main className="main" id="main" aria-busy={isNavigating}>
+          {org && pendingInstall.get(org) && (
+            <Suspense>
+              <PendingInstallNote key={org} org={org} />
+            </Suspense>
+          )}
           {line === 'lost' && <ConnectionLost />}
           {needs && isOrgPage ? (
             <Suspense>

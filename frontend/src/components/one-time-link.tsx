@@ -28,11 +28,15 @@ export function OneTimeLinkDialog({
       }
     >
       {children}
-      <code className="break">{link}</code>
-      <div className="row">
-        <CopyButton text={link} label="Copy link" />
-        <span className="small dim">It is shown only now.</span>
-      </div>
+      {link && (
+        <>
+          <code className="break">{link}</code>
+          <div className="row">
+            <CopyButton text={link} label="Copy link" />
+            <span className="small dim">It is shown only now.</span>
+          </div>
+        </>
+      )}
     </Dialog>
   )
 }

@@ -16,7 +16,16 @@ from django.utils import timezone
 from django.utils.text import slugify
 
 from anywhere.accounts import errors
-from anywhere.accounts.models import ApiToken, AuditEntry, IdempotencyRecord, Membership, Organization, Role, User
+from anywhere.accounts.models import (
+    Allowance,
+    ApiToken,
+    AuditEntry,
+    IdempotencyRecord,
+    Membership,
+    Organization,
+    Role,
+    User,
+)
 from anywhere.accounts.tokens import PREFIX_LENGTH, digest, new_token
 from anywhere.lib.api.idempotency import KEPT
 
@@ -157,7 +166,8 @@ def create_organization(user: User, name: str, slug: str = "") -> Organization:
         raise errors.invalid_slug()
     try:
         with transaction.atomic():
-            organization = Organization.objects.create(slug=wanted, name=name)
+            allowance = None if user.is_staff else user.allowance_id
+            organization = Organization.objects.create(slug=wanted, name=name, allowance_id=allowance)
             Membership.objects.create(organization=organization, user=user, role=Role.OWNER)
             write_audit(organization, user, "organization.create", organization)
     except IntegrityError:
@@ -183,13 +193,17 @@ def change_organization(organization: Organization, actor: User, **changes: str 
     return organization
 
 
-def new_person(email: str, name: str, password: str, *, is_address_confirmed: bool = True) -> User:
+def new_person(
+    email: str, name: str, password: str, *, is_address_confirmed: bool = True, allowance: Allowance | None = None
+) -> User:
     """Create and return an account; raise WeakPassword if the initial password fails validation."""
     try:
         validate_password(password, User(email=email, name=name))
     except ValidationError as exc:
         raise errors.WeakPassword(exc.messages[0], fields={"password": exc.messages}) from None
-    return User.objects.create_user(email, password, name=name, is_address_confirmed=is_address_confirmed)
+    return User.objects.create_user(
+        email, password, name=name, is_address_confirmed=is_address_confirmed, allowance=allowance
+    )
 
 
 def delete_old_records() -> int:

@@ -56,6 +56,16 @@ def appoint_owner(organization: Organization, actor: User, email: str) -> None:
         write_audit(None, actor, "organization.appoint_owner", organization, {"owner": person.email})
 
 
+@transaction.atomic
+def lift_limits(person: User, actor: User) -> None:
+    """Lift the sign-up limits of a person, and of the organizations that they own."""
+    owned = Organization.objects.filter(memberships__user=person, memberships__role=Role.OWNER)
+    if owned.exclude(allowance=None).update(allowance=None) or person.allowance_id:
+        person.allowance = None
+        person.save(update_fields=["allowance"])
+        write_account_audit(person, "account.lift_limits", actor=actor)
+
+
 def _set_active(person: User, actor: User, is_active: bool) -> None:
     person.is_active = is_active
     if not is_active:

@@ -13,6 +13,7 @@ class AccountsConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def ready(self) -> None:
-        """Register the OpenAPI extension that describes bearer tokens, and the signals that announce revocations."""
+        """Register the OpenAPI extension for bearer tokens, and the signals of revocations and sign-up limits."""
         import_module("anywhere.accounts.api.schema")
         import_module("anywhere.accounts.revocations")
+        import_module("anywhere.accounts.sign_up_limits").connect()

@@ -397,3 +397,15 @@ class UnknownPerson(UserFault):
 def unknown_person() -> UnknownPerson:
     """Return the error for an e-mail address without an account."""
     return UnknownPerson.of_field("email", "No active account has this address.")
+
+
+class SignUpLimitReached(ConflictFault):
+    """The organization of somebody who signed up has reached one of its limits."""
+
+    code = "sign_up.limit_reached"
+    title = "A limit for new organizations is reached"
+
+
+def sign_up_limit_reached(most: int, what: str) -> SignUpLimitReached:
+    """Return the error that names the limit."""
+    return SignUpLimitReached(f"The limit on {what} is {most}. Ask an administrator of the portal to lift your limits.")

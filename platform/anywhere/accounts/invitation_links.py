@@ -10,7 +10,7 @@ from django.db import transaction
 from django.db.models import Q
 from django.utils import timezone
 
-from anywhere.accounts import errors, mail
+from anywhere.accounts import errors, mail, sign_up_limits
 from anywhere.accounts.models import AuditEntry, Invitation, MailState, Role, User
 from anywhere.accounts.selectors import valid_invitations
 from anywhere.accounts.tokens import digest
@@ -29,7 +29,11 @@ The link works once, for {days} days. Do not pass it on. If you did not expect t
 
 
 def issue(invitation: Invitation, inviter: User) -> str:
-    """Replace the invitation's links, and return the inviter's; a worker mails the other after the commit."""
+    """Replace the invitation's links, and return the inviter's; a worker mails the other after the commit.
+
+    With sign-up limits return "": a link tells whether the address has an account, and can create one under it.
+    """
+    sign_up_limits.use(invitation.organization, sign_up_limits.INVITATIONS)
     secret = secrets.token_urlsafe(32)
     invitation.invited_by, invitation.link_expires_at = inviter, timezone.now() + LIFETIME
     invitation.shown_digest, invitation.mailed_digest = digest(secret), ""
@@ -37,7 +41,7 @@ def issue(invitation: Invitation, inviter: User) -> str:
     invitation.save()
     if invitation.mail_state == MailState.SENDING:
         transaction.on_commit(lambda: _enqueue_mail(invitation.shown_digest))
-    return _link(secret)
+    return "" if invitation.organization.allowance_id else _link(secret)
 
 
 def invitation_of(secret: str) -> Invitation:

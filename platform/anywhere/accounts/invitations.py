@@ -75,7 +75,13 @@ def accept_link(signed_in: User | None, secret: str, name: str = "", password: s
         person = User.objects.filter(email=invitation.email).first()
         if person is None:
             is_vouched_for = invitation.invited_by is not None and invitation.invited_by.is_staff
-            person = new_person(invitation.email, name, password, is_address_confirmed=was_mailed or is_vouched_for)
+            person = new_person(
+                invitation.email,
+                name,
+                password,
+                is_address_confirmed=was_mailed or is_vouched_for,
+                allowance=invitation.organization.allowance,
+            )
             subject = ("user", person.pk, person.email)
             write_audit(None, person, "account.create", subject, {"invited_by": str(invitation.invited_by)})
         elif person != signed_in:

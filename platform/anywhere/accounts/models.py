@@ -43,6 +43,24 @@ def has_limits(user: str) -> models.Exists:
     return models.Exists(Membership.objects.filter(user=models.OuterRef(user), limited_at__isnull=False))
 
 
+class Allowance(Row):
+    """The sign-up limits that some people and organizations share; see `sign_up_limits`."""
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
+class AllowanceUse(Row):
+    """Mails, invitations or uploads that count against an allowance for some days."""
+
+    allowance = models.ForeignKey(Allowance, on_delete=models.CASCADE, related_name="+")
+    kind = models.CharField(max_length=20)
+    amount = models.PositiveIntegerField()
+
+    def __str__(self) -> str:
+        return f"{self.amount} {self.kind}"
+
+
 class UserManager(BaseUserManager["User"]):
     """Creates users that are identified by their e-mail address."""
 
@@ -76,6 +94,7 @@ class User(Row, AbstractBaseUser, PermissionsMixin):
     is_active = models.BooleanField(default=True)
     is_staff = models.BooleanField(default=False)
     is_service_account = models.BooleanField(default=False, db_default=False)
+    allowance = models.ForeignKey(Allowance, null=True, blank=True, on_delete=models.PROTECT, related_name="+")
 
     token: ApiToken | None = None  # that authenticated the request; not stored
     proofs: list[str] | None = None  # how the person of the request signed in; None for machines and background work
@@ -129,6 +148,7 @@ class Organization(Row):
         max_length=10, choices=ConsoleUsers.choices, default=ConsoleUsers.MEMBERS, db_default=ConsoleUsers.MEMBERS
     )
     needs_second_person = models.BooleanField(default=False, db_default=False)  # for each approval
+    allowance = models.ForeignKey(Allowance, null=True, blank=True, on_delete=models.PROTECT, related_name="+")
     required_proofs = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))
 
     def __str__(self) -> str:

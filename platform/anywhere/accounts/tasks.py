@@ -24,19 +24,19 @@ def delete_old_records() -> None:
 @shared_task(name=invitation_links.MAIL_TASK, bind=True, ignore_result=True)
 def send_invitation(task: Task, shown_digest: str) -> None:
     """Mail the link of an invitation."""
-    with _retrying(task):
+    with retrying_mail(task):
         invitation_links.mail_invitation(shown_digest)
 
 
 @shared_task(name=password_reset.MAIL_TASK, bind=True, ignore_result=True)
 def send_password_reset(task: Task, email: str) -> None:
     """Mail a link that resets a password."""
-    with _retrying(task):
+    with retrying_mail(task):
         password_reset.mail_reset_link(email)
 
 
 @contextmanager
-def _retrying(task: Task) -> Iterator[None]:
+def retrying_mail(task: Task) -> Iterator[None]:
     """Log a mail that was not sent, and retry once if the failure may pass."""
     try:
         yield

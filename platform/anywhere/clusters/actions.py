@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -25,13 +26,15 @@ from anywhere.operations.models import Operation
 MAX_NAMED = 20
 
 
-def read_kubeconfig(text: str, context: str | None, *, allow_insecure_tls: bool = False) -> Kubeconfig:
+def read_kubeconfig(
+    text: str, context: str | None, *, allow_insecure_tls: bool = False, agent: bool = False
+) -> Kubeconfig:
     """Parse a kubeconfig under this portal's settings; raise KubeconfigRefused or AddressRefused."""
     if allow_insecure_tls and not settings.ALLOW_INSECURE_TLS:
         raise errors.insecure_tls_not_allowed()
-    return rules.parse(
-        text, context, now=timezone.now(), policy=address_policy(), allow_insecure_tls=allow_insecure_tls
-    )
+    # An agent's server is in the cluster's own network, and the portal never connects to that address.
+    policy = replace(address_policy(), allow_private=True) if agent else address_policy()
+    return rules.parse(text, context, now=timezone.now(), policy=policy, allow_insecure_tls=allow_insecure_tls)
 
 
 def request_register(

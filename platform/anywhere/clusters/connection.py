@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
 from django.conf import settings
@@ -12,6 +13,7 @@ from anywhere.clusters.models import Cluster, Credential
 from anywhere.clusters.rules.kubeconfig_record import Kubeconfig
 from anywhere.gate.proxy_url import proxy_url
 from anywhere.kubernetes.access import ClusterAccess
+from anywhere.lib import outgoing
 from anywhere.lib.addresses import AddressPolicy
 from anywhere.lib.encryption import CannotDecrypt
 
@@ -77,7 +79,9 @@ def endpoint_from_record(record: Kubeconfig) -> dict[str, Any]:
 
 def address_policy(*, is_practice: bool = False) -> AddressPolicy:
     """Return the policy for a cluster's address; practice clusters live on the portal's own machine."""
-    return AddressPolicy(allow_loopback=is_practice or settings.ALLOW_LOOPBACK_CLUSTERS)
+    if is_practice:
+        return AddressPolicy(allow_loopback=True)
+    return replace(outgoing.policy(), private_endpoints=settings.PRIVATE_CLUSTERS)
 
 
 def save_uploaded_credential(cluster: Cluster, record: Kubeconfig, *, agent: bool = False) -> Credential:

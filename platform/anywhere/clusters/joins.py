@@ -167,7 +167,7 @@ def _accept(join: Join, token: str, visit: str) -> Join:
         raise errors.join_code_refused()
     if visit and visit != _report_digest(join):
         raise errors.joined_by_two()
-    record = _record(join.seen["cluster"], token)
+    record = _record(join.seen["cluster"], token, agent=join.seen["agent"])
     account, namespace, with_agent = (join.seen[key] for key in ("account", "namespace", "agent"))
     with transaction.atomic():
         if not Join.objects.filter(pk=join.pk, state=JoinState.WAITING).update(state=JoinState.JOINED):
@@ -223,7 +223,7 @@ def _endpoint(cluster: Mapping[str, Any], root: Mapping[str, Any] | None) -> dic
     return {**kept, "certificate-authority-data": authority} if authority else kept
 
 
-def _record(endpoint: Mapping[str, str], token: str) -> Kubeconfig:
+def _record(endpoint: Mapping[str, str], token: str, *, agent: bool = False) -> Kubeconfig:
     """Build and parse a kubeconfig with this endpoint and token."""
     document = {
         "kind": "Config",
@@ -231,7 +231,7 @@ def _record(endpoint: Mapping[str, str], token: str) -> Kubeconfig:
         "users": [{"name": "a", "user": {"token": token}}],
         "contexts": [{"name": "a", "context": {"cluster": "a", "user": "a"}}],
     }
-    return actions.read_kubeconfig(json.dumps(document), "a")
+    return actions.read_kubeconfig(json.dumps(document), "a", agent=agent)
 
 
 def agent_manifest(join: Join) -> str:

@@ -20,6 +20,7 @@ from anywhere.helm.command import READ_SECONDS, HelmCommand, run_coroutine
 from anywhere.helm.errors import InvalidName
 from anywhere.helm.gateway import Release, ReleaseRequest
 from anywhere.helm.paused import PausedHelm
+from anywhere.helm.pinned_proxy import PinnedProxy
 from anywhere.helm.render import check_chart, check_names, explain, has_definitions, render, uses_lookup
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import BadResponse, NotFound
@@ -53,6 +54,7 @@ class HelmClient:
         self.kubernetes = kubernetes
         self.cancelled = cancelled or (lambda: False)
         self._private_dir: Path | None = None
+        self._proxy: PinnedProxy | None = None
         self._waiting: dict[tuple[str, ...], Popen[bytes]] = {}
         self._paused: dict[tuple[str, ...], PausedHelm] = {}
         self._staged: dict[Path, Path] = {}  # chart → the placeholder file given to a prestarted Helm
@@ -65,6 +67,9 @@ class HelmClient:
         while self._waiting:
             process.discard(self._waiting.popitem()[1])
         self._discard_paused()
+        if self._proxy is not None:
+            self._proxy.close()
+            self._proxy = None
         if self._private_dir is not None:
             private_dirs.remove(self._private_dir)
             self._private_dir = None
@@ -111,12 +116,12 @@ class HelmClient:
         """Return whether Helm gets the agent's proxy from its environment instead of the kubeconfig.
 
         Helm's Kubernetes clients share a connection only without `proxy-url`: one connection instead of a dozen. For a
-        loopback address, Go ignores the proxy environment variables.
+        loopback address, Go ignores the proxy environment variables. Only `proxy-url` also confines redirects.
         """
         host = urlsplit(self.kubernetes.transport.url).hostname or ""
         address = literal(host)
         is_near = host == "localhost" or (address is not None and address.is_loopback)
-        return bool(self.access.via) and not is_near
+        return bool(self.access.via) and not is_near and self.access.policy.allow_private
 
     def _cache(self) -> Path:
         """Return the cache directory for this cluster's discovery documents, shared by all Helm runs."""
@@ -130,6 +135,9 @@ class HelmClient:
         cluster: Object = {"server": transport.url, "tls-server-name": transport.server_name}
         if access.via and not self._is_by_environment:
             cluster["proxy-url"] = access.via
+        elif not access.policy.allow_private:
+            self._proxy = PinnedProxy(cluster["server"])
+            cluster["proxy-url"] = self._proxy.url
         if access.insecure_skip_tls_verify:
             cluster["insecure-skip-tls-verify"] = True
         elif access.ca_data:

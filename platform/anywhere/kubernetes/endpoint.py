@@ -66,7 +66,7 @@ def choose(server: str, policy: AddressPolicy, resolver: Resolver = resolve) -> 
             found: Sequence[str] = [parsed.host]
         else:
             found = resolver(parsed.host, parsed.port)
-        allowed = policy.choose(parsed.host, found)
+        allowed = policy.for_port(parsed.port).choose(parsed.host, found)
     except addresses.AddressRefused as refused:
         if refused.code == "address.unknown_host":
             raise Unreachable(refused.detail, code="cluster.name_not_found") from None

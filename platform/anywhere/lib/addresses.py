@@ -13,7 +13,7 @@ import ipaddress
 import re
 import unicodedata
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from urllib.parse import urlsplit
 
 from anywhere.lib.errors import UserFault
@@ -57,6 +57,7 @@ _LABEL = re.compile(r"(?!-)[a-z0-9_-]{1,63}(?<!-)\Z")
 _NUMBER = re.compile(r"(0x[0-9a-f]*|[0-9]+)\Z")
 _BAD = re.compile(r"[\x00-\x20\x7f-\xa0\\^`{|}<>\"]|%")
 _NAT64 = ipaddress.ip_network("64:ff9b::/96")
+_LOCAL_NAT64 = ipaddress.ip_network("64:ff9b:1::/48")
 
 
 class AddressRefused(UserFault):
@@ -101,10 +102,17 @@ class AddressPolicy:
 
     allow_loopback: bool = False
     allow_private: bool = True
+    own_addresses: tuple[str, ...] = ()  # of this machine: they count as private, as no firewall stands before them
+    private_endpoints: tuple[tuple[str, int], ...] = ()  # addresses with ports that are allowed although private
+    port: int | None = None
+
+    def for_port(self, port: int) -> AddressPolicy:
+        """Return the policy for connections to one port; `private_endpoints` apply only then."""
+        return replace(self, port=port)
 
     def check(self, server: ServerAddress) -> None:
         """Raise AddressRefused when the server may not be connected to, judged by its name and port."""
-        self.check_host(server.host)
+        self.for_port(server.port).check_host(server.host)
 
     def check_host(self, host: str) -> None:
         """Raise AddressRefused for a name or literal address that is refused before it is resolved."""
@@ -134,7 +142,7 @@ class AddressPolicy:
                 raise _refused("link_local", f"{given} is a link-local address.")
             elif one.is_unspecified or one.is_multicast or _is_reserved(one):
                 raise _refused("reserved", f"{given} is not the address of one machine.")
-            elif not (self.allow_private or one.is_global):
+            elif not self.allow_private and self._is_private(one):
                 raise _refused("private", "The address is in a private network. The portal's operator can allow that.")
 
     def choose(self, host: str, resolved: Iterable[str]) -> list[str]:
@@ -152,6 +160,12 @@ class AddressPolicy:
         if not addresses:
             raise AddressRefused(f"The name {host} does not resolve.", code="address.unknown_host")
         return addresses
+
+    def _is_private(self, address: IPAddress) -> bool:
+        if (str(address), self.port) in self.private_endpoints:
+            return False
+        is_odd = isinstance(address, ipaddress.IPv6Address) and (address.is_site_local or address in _LOCAL_NAT64)
+        return is_odd or not address.is_global or str(address) in self.own_addresses
 
     def _check_loopback(self, name: str) -> None:
         if not self.allow_loopback:

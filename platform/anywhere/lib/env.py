@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ipaddress
 import os
 from collections.abc import Sequence
 from pathlib import Path
@@ -62,3 +63,12 @@ def number(name: str, default: int) -> int:
 def word_list(name: str, default: str = "") -> list[str]:
     """Return NAME as a list, split at commas, without empty entries."""
     return [part.strip() for part in text(name, default).split(",") if part.strip()]
+
+
+def endpoints(name: str) -> tuple[tuple[str, int], ...]:
+    """Return NAME as IP addresses with their ports, split at commas."""
+    try:
+        pairs = [entry.rsplit(":", 1) for entry in word_list(name)]
+        return tuple((str(ipaddress.ip_address(host.strip("[]"))), int(port)) for host, port in pairs)
+    except ValueError:
+        raise BadEnvironment(f"{name} must list IP addresses with ports, such as 10.0.0.5:6443.") from None

@@ -90,6 +90,7 @@ class HttpClient:
     allow_private: bool = True
     ca: str = field(default="", repr=False)
     authorization: Mapping[outgoing.Origin, str] = field(default_factory=dict, repr=False)
+    is_for_operator: bool = False  # no user has chosen the address, so it may always be private
 
     @contextmanager
     def request(
@@ -125,7 +126,8 @@ class HttpClient:
         """Send one request to the first address that accepts a connection, or to the proxy."""
         import httpx2 as httpx
 
-        route = outgoing.route(target, outgoing.policy(allow_private=self.allow_private))
+        for_users = outgoing.policy(allow_private=self.allow_private)
+        route = outgoing.route(target, outgoing.operator_policy() if self.is_for_operator else for_users)
         tls = ssl.create_default_context() if target.is_tls else ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         if self.ca and target.is_tls:
             tls.load_verify_locations(cadata=self.ca)

@@ -6,6 +6,7 @@ is given the name instead, because its rules are about names, and often only it 
 
 from __future__ import annotations
 
+import functools
 import ipaddress
 import re
 import socket
@@ -14,6 +15,7 @@ from dataclasses import dataclass, field
 from urllib.parse import urlsplit
 from urllib.request import proxy_bypass_environment  # type: ignore[attr-defined]  # typeshed lacks it
 
+import psutil
 from django.conf import settings
 
 from anywhere.lib import addresses
@@ -72,8 +74,37 @@ def reason(refused: AddressRefused) -> str:
 
 
 def policy(*, allow_private: bool = True) -> AddressPolicy:
-    """Return the address policy: by default the same as for clusters."""
-    return AddressPolicy(allow_loopback=settings.ALLOW_LOOPBACK_CLUSTERS, allow_private=allow_private)
+    """Return the policy for an address that a user gave; private ones need `allow_private` and the setting."""
+    if settings.ALLOW_PRIVATE_ADDRESSES:
+        return AddressPolicy(settings.ALLOW_LOOPBACK_CLUSTERS, allow_private)
+    return AddressPolicy(settings.ALLOW_LOOPBACK_CLUSTERS, allow_private=False, own_addresses=_own_addresses())
+
+
+def operator_policy() -> AddressPolicy:
+    """Return the policy for an address that only those who run the portal can set. It may be private."""
+    return AddressPolicy(settings.ALLOW_LOOPBACK_CLUSTERS)
+
+
+def exposures() -> list[str]:
+    """Return how the settings let users reach the portal's own machine or network, each with its remedy."""
+    checks = {
+        "Users can make the portal call its own machine. Set ANYWHERE_ALLOW_LOOPBACK_CLUSTERS=false.": (
+            settings.ALLOW_LOOPBACK_CLUSTERS
+        ),
+        "Users can make the portal call private addresses. Set ANYWHERE_ALLOW_PRIVATE_ADDRESSES=false.": (
+            settings.ALLOW_PRIVATE_ADDRESSES
+        ),
+        "The HTTP proxy may reach private addresses. Once it refuses them, set ANYWHERE_PROXY_REFUSES_PRIVATE=true.": (
+            (settings.HTTPS_PROXY or settings.HTTP_PROXY) and not settings.PROXY_REFUSES_PRIVATE
+        ),
+    }
+    return [message for message, applies in checks.items() if applies]
+
+
+@functools.cache
+def _own_addresses() -> tuple[str, ...]:
+    entries = [entry for interface in psutil.net_if_addrs().values() for entry in interface]
+    return tuple(entry.address for entry in entries if entry.family in (socket.AF_INET, socket.AF_INET6))
 
 
 def parse(url: str) -> Destination:

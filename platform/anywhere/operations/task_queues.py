@@ -43,6 +43,7 @@ OF_TASK = {
     "alerts.send_heartbeat": NOTICES,
     "accounts.mail_invitation": OUTBOUND,
     "accounts.mail_password_reset": OUTBOUND,
+    "signon.mail_sign_up": OUTBOUND,
     BACKLOG_TASK: OUTBOUND,
     "catalog.refresh_due_repositories": REPOSITORIES,
     "catalog.fetch_due_icons": REPOSITORIES,

@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 import json
 from contextlib import suppress
+from contextvars import ContextVar
 from typing import Any
 
 import requests
@@ -19,6 +20,8 @@ from anywhere.signon.models import FactorSecret
 
 DEADLINE_SECONDS = 5.0
 MAX_BYTES = 512 * 1024
+# allauth creates its sessions without naming the provider. An administrator's provider may have a private address.
+IS_PORTAL_PROVIDER: ContextVar[bool] = ContextVar("is_portal_provider", default=False)
 # The errors that only a new sign-in resolves. Entra ID answers a refresh with the second, too.
 NEEDS_SIGN_IN = ("invalid_grant", "interaction_required", "login_required", "consent_required")
 
@@ -43,7 +46,8 @@ class PolicyTransport(requests.adapters.BaseAdapter):
         if problem := url_problem(url):
             raise SignOnFailed(f"The provider names an endpoint that is not allowed. {problem}")
         headers = {name: str(value) for name, value in request.headers.items()}
-        client, body = HttpClient(DEADLINE_SECONDS), force_bytes(request.body or b"")
+        client = HttpClient(DEADLINE_SECONDS, is_for_operator=IS_PORTAL_PROVIDER.get())
+        body = force_bytes(request.body or b"")
         try:
             with client.request(str(request.method), url, headers, body, limit=MAX_BYTES) as received:
                 content = received.read_all()

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from anywhere.accounts.errors import LinkNotValid
+from anywhere.lib.api.faults import InvalidRequest, RateLimited
 from anywhere.lib.errors import ConflictFault, ForbiddenFault, UserFault
 
 
@@ -98,3 +100,60 @@ PUBLIC = "Without allowed domains, the group * is everybody with a Google accoun
 def open_to_the_public(field: str) -> UserFault:
     """Return the error for settings that would give a role to every account of a public issuer."""
     return UserFault.of_field(field, PUBLIC)
+
+
+class SignUpClosed(ForbiddenFault):
+    """Sign-up is off, or the portal's settings suspend it."""
+
+    code = "sign_up.closed"
+    title = "This portal is not open for sign-up"
+
+
+def sign_up_closed() -> SignUpClosed:
+    """Return the error for a visitor, who is not told about the portal's settings."""
+    return SignUpClosed("Ask an administrator of the portal for an invitation.")
+
+
+class SignUpNotPossible(ConflictFault):
+    """The portal's state does not allow sign-up."""
+
+    code = "sign_up.not_possible"
+    title = "Sign-up is not possible now"
+
+
+SSO_IS_REQUIRED = "The portal requires single sign-on, so new accounts come from its identity provider."
+
+
+def sign_up_not_queued() -> SignUpNotPossible:
+    """Return the error for a mail that no worker will get."""
+    return SignUpNotPossible("The portal cannot send mail at the moment. Retry in a few minutes.")
+
+
+def domain_not_admitted() -> InvalidRequest:
+    """Return the error for an address outside the allowed domains."""
+    return InvalidRequest.of_field("email", "Addresses of this domain cannot sign up here. Use your work address.")
+
+
+def domains_needed() -> InvalidRequest:
+    """Return the error for sign-up by domains without any."""
+    return InvalidRequest.of_field("domains", "Enter at least one domain, such as example.com.")
+
+
+def has_account() -> InvalidRequest:
+    """Return the error for an administrator who invites an existing account."""
+    return InvalidRequest.of_field("email", "This address has an account, which can create an organization itself.")
+
+
+def not_invited() -> InvalidRequest:
+    """Return the error for withdrawing an invitation that does not exist."""
+    return InvalidRequest.of_field("email", "This address has no pending invitation.")
+
+
+def too_many_sign_ups(wait: int) -> RateLimited:
+    """Return the error with the seconds until the next request."""
+    return RateLimited(f"Too many sign-up links were requested. Retry in {wait // 60 + 1} min.", retry_after=wait)
+
+
+def sign_up_link_not_valid() -> LinkNotValid:
+    """Return the error for a sign-up link."""
+    return LinkNotValid("It is incomplete, was used or withdrawn, or has expired. Sign in, or ask for a new link.")

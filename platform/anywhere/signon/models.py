@@ -105,3 +105,38 @@ class FactorSecret(Row):
 
     def __str__(self) -> str:
         return str(self.pk)
+
+
+class SignUpMode(models.TextChoices):
+    """Who may sign up."""
+
+    OFF = "off"
+    OPEN = "open"
+    DOMAINS = "domains"
+
+
+class SignUpSettings(Row):
+    """What an administrator allows people without an account. There is at most one row."""
+
+    admits = models.CharField(max_length=10, choices=SignUpMode.choices, default=SignUpMode.OFF)
+    domains = models.JSONField(default=list)
+    is_catalog_public = models.BooleanField(default=False)
+
+    def __str__(self) -> str:
+        return self.admits
+
+
+class SignUpLink(Row):
+    """A request to sign up, or an administrator's invitation to do so. Its links are stored as digests."""
+
+    email = models.EmailField(db_index=True)
+    mailbox = models.EmailField()  # the address without its aliases, for the rate limit
+    network = models.CharField(max_length=64, blank=True)  # that the request came from
+    next = models.CharField(max_length=1000, default="/")
+    invited_by = models.ForeignKey(User, null=True, on_delete=models.CASCADE, related_name="+")
+    shown_digest = models.CharField(max_length=64, blank=True, db_index=True)
+    mailed_digest = models.CharField(max_length=64, blank=True, db_index=True)
+    expires_at = models.DateTimeField()
+
+    def __str__(self) -> str:
+        return self.email

@@ -19,7 +19,7 @@ from django.http import HttpRequest
 from requests import RequestException
 
 from anywhere.accounts.models import Organization
-from anywhere.signon.adapters import SignOnAdapter, url_problem
+from anywhere.signon.adapters import IS_PORTAL_PROVIDER, SignOnAdapter, url_problem
 from anywhere.signon.errors import SignOnFailed
 from anywhere.signon.models import IdentityProvider
 from anywhere.signon.rules import ProviderAnswer, authorization_parameters, groups_of
@@ -77,7 +77,7 @@ class RelyingParty(OpenIDConnectProvider):
         """Keep the state of a new attempt in the session, and return the URL of the provider's sign-in page."""
         nonce = secrets.token_urlsafe()
         parameters = {"nonce": nonce} | authorization_parameters(self.row.issuer, is_test=purpose == "test")
-        with _translated():
+        with _calling(self.row):
             offline = {"offline_access"} & set(self.endpoints.openid_config.get("scopes_supported") or ())
             scopes = ["openid", *(self.row.scopes.split() or ["profile", "email", *offline])]
             return self.redirect(self.request, purpose, next_path, nonce, scope=scopes, auth_params=parameters).url
@@ -94,7 +94,7 @@ class RelyingParty(OpenIDConnectProvider):
         if "code" not in self.request.GET:
             error = re.sub(r"[^a-z_]", "", self.request.GET.get("error", ""))[:40]
             raise SignOnFailed(f"The provider ended the sign-in ({error or 'no reason given'}).")
-        with _translated():
+        with _calling(self.row):
             client = self.endpoints.get_client(self.request, self.app)
             tokens = self.endpoints.get_access_token_data(self.request, self.app, client, state["pkce_code_verifier"])
             answer = self._answer(tokens)
@@ -105,7 +105,7 @@ class RelyingParty(OpenIDConnectProvider):
     def refresh(self, refresh_token: str, keep: Callable[[str], None]) -> ProviderAnswer:
         """Return the person's current claims. `keep` gets a rotated token first, as the old one is spent by then."""
         form = {"grant_type": "refresh_token", "refresh_token": refresh_token}
-        with _translated(), SignOnAdapter().get_requests_session() as session:
+        with _calling(self.row), SignOnAdapter().get_requests_session() as session:
             basic = (self.app.client_id, self.app.secret) if self.endpoints.basic_auth else None
             client = {} if basic else {"client_id": self.app.client_id, "client_secret": self.app.secret or None}
             tokens = session.post(self.endpoints.access_token_url, data=form | client, auth=basic).json()
@@ -129,8 +129,9 @@ class RelyingParty(OpenIDConnectProvider):
 
 
 @contextmanager
-def _translated() -> Iterator[None]:
+def _calling(provider: IdentityProvider) -> Iterator[None]:
     """Raise SignOnFailed without the original error, which may quote tokens. allauth does not check JSON's shape."""
+    previous = IS_PORTAL_PROVIDER.set(provider.organization_id is None)
     try:
         yield
     except OAuth2Error:
@@ -140,3 +141,5 @@ def _translated() -> Iterator[None]:
         ImproperlyConfigured,
     ):  # fmt: skip
         raise SignOnFailed("The provider's response is not OpenID Connect. Check the issuer URL.") from None
+    finally:
+        IS_PORTAL_PROVIDER.reset(previous)

@@ -1,12 +1,13 @@
-"""Periodic tasks of sign-on."""
+"""Tasks of sign-on: periodic checks, and mailing sign-up links."""
 
 from __future__ import annotations
 
-from celery import shared_task
+from celery import Task, shared_task
 
 from anywhere.accounts.sessions import SessionStore
+from anywhere.accounts.tasks import retrying_mail
 from anywhere.operations import backlog
-from anywhere.signon import rechecks
+from anywhere.signon import rechecks, sign_up
 from anywhere.signon.models import IdentityProvider
 
 
@@ -24,3 +25,10 @@ def check_identities(pk: str) -> None:
     """Check the due identities of one provider."""
     if provider := IdentityProvider.objects.filter(pk=pk).first():
         rechecks.check_due(provider)
+
+
+@shared_task(name=sign_up.MAIL_TASK, bind=True, ignore_result=True)
+def send_sign_up_link(task: Task, link_id: str) -> None:
+    """Mail a link that creates an account."""
+    with retrying_mail(task):
+        sign_up.mail_link(link_id)

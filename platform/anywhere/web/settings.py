@@ -128,6 +128,8 @@ METRICS_TOKEN = env.text("ANYWHERE_METRICS_TOKEN", "")  # for Prometheus
 HEARTBEAT_URL = env.text("ANYWHERE_HEARTBEAT_URL", "")
 TELEGRAM_URL = env.text("ANYWHERE_TELEGRAM_URL", "https://api.telegram.org").rstrip("/")
 PAGERDUTY_URL = env.text("ANYWHERE_PAGERDUTY_URL", "https://events.pagerduty.com").rstrip("/")
+ALLOW_PRIVATE_ADDRESSES = env.flag("ANYWHERE_ALLOW_PRIVATE_ADDRESSES", True)
+PROXY_REFUSES_PRIVATE = env.flag("ANYWHERE_PROXY_REFUSES_PRIVATE")
 ALLOW_PRIVATE_RECEIVERS = env.flag("ANYWHERE_ALLOW_PRIVATE_RECEIVERS", True)
 
 # For repositories, receivers of alerts and issuers of tokens; never for clusters or between the portal's processes.
@@ -262,6 +264,7 @@ KEEP_USAGE_DAYS = env.number("ANYWHERE_KEEP_USAGE_DAYS", 1100)  # three years an
 # Clusters
 CONNECTOR = env.text("ANYWHERE_CONNECTOR", "anywhere.clusters.gateways.connect")
 ALLOW_LOOPBACK_CLUSTERS = env.flag("ANYWHERE_ALLOW_LOOPBACK_CLUSTERS")
+PRIVATE_CLUSTERS = env.endpoints("ANYWHERE_PRIVATE_CLUSTERS")
 ALLOW_INSECURE_TLS = env.flag("ANYWHERE_ALLOW_INSECURE_TLS")
 PRACTICE_ENABLED = env.flag("ANYWHERE_PRACTICE", True) and installation.has_practice()
 CHART_CACHE = Path(env.text("ANYWHERE_CHART_CACHE", str(HOME / "charts")))

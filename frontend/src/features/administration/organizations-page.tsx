@@ -54,11 +54,12 @@ export function PortalOrganizationsPage(): ReactElement {
         columns={['Organization', 'Owners', 'Members', 'Created']}
         load={(request) => api.get('/admin/organizations/', request)}
       >
-        {({ slug, name, owners, member_count, created_at }) => (
+        {({ slug, name, owners, member_count, created_at, has_sign_up_limits }) => (
           <tr key={slug}>
             <td>
               <b className="break">{name}</b>
               <div className="small dim break">{slug}</div>
+              {has_sign_up_limits && <span className="tag">sign-up limits</span>}
             </td>
             <td data-l="Owners">
               {owners.length > 0 ? (

@@ -10,7 +10,7 @@ import { SearchedTable } from './components/searched-table'
 export function PortalPeoplePage(): ReactElement {
   return (
     <>
-      <PageHead title="People" lead="Everybody with an account. New people join by an organization's invitation." />
+      <PageHead title="People" lead="Everybody with an account. New people join by invitation or sign-up." />
       <SearchedTable<PortalPerson>
         what="people"
         columns={['Person', 'Organizations', 'Last sign-in']}
@@ -23,6 +23,7 @@ export function PortalPeoplePage(): ReactElement {
                 <b className="break">{person.name || person.email}</b>
                 {person.is_administrator && <span className="tag">administrator</span>}
                 {!person.is_address_confirmed && <span className="tag">address not confirmed</span>}
+                {person.has_sign_up_limits && <span className="tag">sign-up limits</span>}
                 {!person.is_active && <span className="tag warn">disabled</span>}
               </div>
               {person.name && <div className="small dim break">{person.email}</div>}

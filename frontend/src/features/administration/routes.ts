@@ -1,4 +1,4 @@
-/** The people, organizations and mail server of the portal, for its administrators. */
+/** The people, organizations, sign-up and mail server of the portal, for its administrators. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { appRoute } from '../../lib/parent-routes'
 
@@ -21,5 +21,10 @@ export const administrationRoutes = [
     getParentRoute: () => appRoute,
     path: '/admin/mail',
     component: lazyRouteComponent(() => import('./mail-page'), 'MailPage'),
+  }),
+  createRoute({
+    getParentRoute: () => appRoute,
+    path: '/admin/sign-up',
+    component: lazyRouteComponent(() => import('./sign-up-page'), 'PortalSignUpPage'),
   }),
 ] as const

@@ -1,12 +1,13 @@
 /** Sign in, in as many steps as the account needs, then return to the requested URL. */
 import { useQuery } from '@tanstack/react-query'
-import { useRouter, useSearch } from '@tanstack/react-router'
+import { Link, useRouter, useSearch } from '@tanstack/react-router'
 import { type ReactElement, useState } from 'react'
 import { asProblem, type Output, toProblem } from '../../api/client'
 import { Button } from '../../components/button'
 import { Logo } from '../../components/icon'
 import { useTitle } from '../../components/page'
 import { QueryView, Skeleton } from '../../components/states'
+import { visitorOptionsQuery } from '../../lib/visitors'
 import { passkeyObstacle } from './api/passkeys'
 import { type Attempt, stepsQuery, useSignIn, useVisitProvider } from './api/sign-in'
 import { useSignOut } from './api/sign-out'
@@ -16,6 +17,7 @@ import { authTexts } from './rules/texts'
 
 function Steps({ steps, next }: { steps: Output<'get', '/auth/sign-in/'>; next: string }): ReactElement {
   const { provider, linking, factors } = steps
+  const visitors = useQuery(visitorOptionsQuery).data
   const router = useRouter()
   const signIn = useSignIn()
   const signOut = useSignOut()
@@ -63,7 +65,13 @@ function Steps({ steps, next }: { steps: Output<'get', '/auth/sign-in/'>; next: 
           Start again
         </Button>
       )}
-      {!isUnderWay && !provider && <p className="small faint">{authTexts.firstAccount}</p>}
+      {!isUnderWay && visitors?.is_open && (
+        <Link to="/sign-up" search={{ next }}>
+          Create an account
+        </Link>
+      )}
+      {!isUnderWay && visitors?.is_catalog_public && <Link to="/catalogue">Browse the catalogue</Link>}
+      {!isUnderWay && !provider && !visitors?.is_open && <p className="small faint">{authTexts.firstAccount}</p>}
     </>
   )
 }

@@ -15,7 +15,17 @@ from anywhere.lib.api.serializers import In, Out, PartialIn
 ASCII: dict[str, Any] = {"regex": "^[ -~]*$", "error_messages": {"invalid": "Use only ASCII characters."}}
 
 
-class PortalPersonOut(Out):
+class AllowanceHolderOut(Out):
+    """A person or an organization, to which sign-up limits may apply."""
+
+    has_sign_up_limits = serializers.SerializerMethodField()
+
+    def get_has_sign_up_limits(self, holder: Any) -> bool:
+        """Return whether the limits for people who signed up by themselves apply."""
+        return holder.allowance_id is not None
+
+
+class PortalPersonOut(AllowanceHolderOut):
     """A person's account."""
 
     id = serializers.UUIDField()
@@ -43,7 +53,7 @@ class ResetLinkOut(Out):
     expires_at = serializers.DateTimeField()
 
 
-class PortalOrganizationOut(Out):
+class PortalOrganizationOut(AllowanceHolderOut):
     """An organization, without its contents."""
 
     slug = serializers.CharField()

@@ -134,6 +134,17 @@ class AppointOwner(AdministrationView):
         return self.show(bodies.PortalOrganizationOut, _organization(org))
 
 
+class LiftPersonLimits(AdministrationView):
+    """The sign-up limits of a person."""
+
+    @extend_schema(operation_id="admin_people_lift_limits", request=EmptyIn, responses=bodies.PortalPersonOut)
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Lift the limits of the person, and of the organizations that they own."""
+        self.read(EmptyIn)
+        administration.lift_limits(_person(id), request.user)
+        return self.show(bodies.PortalPersonOut, _person(id))
+
+
 class PortalMail(AdministrationView):
     """The server that sends invitations, password resets and alerts."""
 

@@ -108,7 +108,10 @@ class MemberOut(Out):
 
     @extend_schema_field(serializers.URLField(allow_null=True))
     def get_link(self, row: Membership | Invitation) -> str | None:
-        """Return the one-time link when it is created, later the page of invitations; null for a member."""
+        """Return the one-time link when it is created, later the page of invitations; null for a member.
+
+        With sign-up limits the one-time link is only mailed, and this is empty.
+        """
         return self.context.get("link", invitations_page()) if isinstance(row, Invitation) else None
 
 

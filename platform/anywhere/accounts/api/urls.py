@@ -34,6 +34,7 @@ urlpatterns = [
     path("admin/people/", admin.PortalPeople.as_view()),
     path("admin/people/<uuid:id>/", admin.PortalPerson.as_view()),
     path("admin/people/<uuid:id>/reset-link/", admin.PasswordResetLink.as_view()),
+    path("admin/people/<uuid:id>/lift-limits/", admin.LiftPersonLimits.as_view()),
     path("admin/organizations/", admin.PortalOrganizations.as_view()),
     path("admin/organizations/<slug:org>/", admin.PortalOrganization.as_view()),
     path("admin/organizations/<slug:org>/owner/", admin.AppointOwner.as_view()),

@@ -17,6 +17,8 @@ from django.db import transaction
 from django.db.models import F, Q
 from django.utils import timezone
 
+from anywhere.accounts import sign_up_limits
+from anywhere.accounts.errors import SignUpLimitReached
 from anywhere.accounts.models import Organization
 from anywhere.alerts import selectors
 from anywhere.alerts.errors import NotDelivered
@@ -309,7 +311,11 @@ def _send(channel: Channel, id_: str, message: Message) -> None:
     except CannotDecrypt:
         raise NotDelivered(UNREADABLE, retryable=True) from None
     try:
+        if channel.kind == "email":
+            sign_up_limits.use(channel.organization, sign_up_limits.MAILS, len(channel.settings["to"]))
         SENDERS[channel.kind].send(Delivery(id_, channel.settings | secrets, message))
+    except SignUpLimitReached as error:
+        raise NotDelivered(error.detail) from None
     except NotDelivered as error:
         hidden = [value for value in secrets.values() if isinstance(value, str)]
         raise NotDelivered(redact.text(error.detail, hidden, limit=500), retryable=error.retryable) from None

@@ -45,7 +45,9 @@ def get(url: str, *, is_from_settings: bool = False) -> None:
 
 
 def _request(method: str, url: str, data: bytes, headers: Mapping[str, str], is_from_settings: bool) -> None:
-    client = HttpClient(DEADLINE_SECONDS, allow_private=is_from_settings or settings.ALLOW_PRIVATE_RECEIVERS)
+    client = HttpClient(
+        DEADLINE_SECONDS, allow_private=settings.ALLOW_PRIVATE_RECEIVERS, is_for_operator=is_from_settings
+    )
     try:
         with client.request(method, url, headers, data, limit=0) as response:
             status = response.status

@@ -44,6 +44,24 @@ def reset_password(
     output.result(None, f"The password is changed. Sign in: anywhere login --server {client.config.server}")
 
 
+def sign_up(
+    email: Annotated[str, typer.Option(help="Have a link mailed to this address.")] = "",
+    organization_name: Annotated[str, typer.Option(help="The name of your new organization.")] = "My organization",
+    name: Annotated[str, typer.Option(help="Your name.")] = "",
+) -> None:
+    """Create an account. Start with --email; without it, asks for the link and a password, or reads two lines."""
+    if email:
+        connected().post("auth/sign-up/", {"email": email})
+        output.result(None, f"A mail is on its way to {email}. Open its link, or give it to: anywhere sign-up")
+        return
+    answers = _link_and_password()
+    client, secret = _portal_of(next(answers))
+    address = client.post("auth/sign-up/inspect/", {"secret": secret})["email"]
+    body = {"secret": secret, "name": name, "organization": organization_name, "password": next(answers)}
+    created = client.post("auth/sign-up/complete/", body)
+    output.result(created, f"{address} owns {created['slug']}. Sign in: anywhere login --server {client.config.server}")
+
+
 def _link_and_password() -> Iterator[str]:
     if sys.stdin.isatty():
         yield typer.prompt("Link", hide_input=True, err=True)

@@ -95,6 +95,9 @@ def renew_link(email: str) -> None:
 
 
 def _print_link(invited: dict[str, Any]) -> None:
+    if not invited["link"]:
+        output.result(invited, f"{invited['email']} is invited. A new organization's links are sent only by mail.")
+        return
     mail = "A mail is on its way; you can also" if invited.get("mail_state") == "sending" else "No mail is sent, so"
     output.result(invited, f"{invited['email']} is invited. {mail} pass on this one-time link:\n{invited['link']}")
 

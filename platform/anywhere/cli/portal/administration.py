@@ -56,6 +56,14 @@ def confirm_address(email: str) -> None:
     _change(email, "is confirmed", is_address_confirmed=True)
 
 
+@people_app.command("lift-limits")
+def lift_limits(email: str) -> None:
+    """Lift the sign-up limits of a person, and of the organizations that they own."""
+    client = connected()
+    person = client.post(f"{_address(client, email)}lift-limits/")
+    output.result(person, f"{email} and their organizations have no sign-up limits.")
+
+
 @people_app.command("reset-link")
 def reset_link(email: str) -> None:
     """Print a one-time link with which a person chooses a new password."""
@@ -92,6 +100,7 @@ def _person_row(person: dict[str, Any]) -> tuple[str, ...]:
     states = {
         "disabled": not person["is_active"],
         "administrator": person["is_administrator"],
+        "sign-up limits": person.get("has_sign_up_limits"),
         "unconfirmed": not person["is_address_confirmed"],
     }
     state = ", ".join(name for name, applies in states.items() if applies) or "active"

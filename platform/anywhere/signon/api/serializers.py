@@ -35,16 +35,21 @@ class FactorProofIn(In):
     passkey = serializers.DictField(default=dict)
 
 
-class SignOnStartIn(In):
-    """A visit to the provider of an organization, or of the portal."""
+class NextPathIn(In):
+    """A request after which the browser returns to a page of the portal."""
 
-    organization = serializers.CharField(max_length=40, default="", allow_blank=True)
-    purpose = serializers.ChoiceField(["sign_in", "link", "test"])
     next = serializers.CharField(max_length=1000, default="/", help_text="The path to open afterwards.")
 
     def validate_next(self, path: str) -> str:
         """Return the path if it stays on the portal, else the start page."""
         return path if path.startswith("/") and url_has_allowed_host_and_scheme(path, None) else "/"
+
+
+class SignOnStartIn(NextPathIn):
+    """A visit to the provider of an organization, or of the portal."""
+
+    organization = serializers.CharField(max_length=40, default="", allow_blank=True)
+    purpose = serializers.ChoiceField(["sign_in", "link", "test"])
 
 
 class SignOnStartOut(Out):

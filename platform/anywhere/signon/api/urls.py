@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from django.urls import path
 
-from anywhere.signon.api import callback, security_views, settings_views, views
+from anywhere.signon.api import callback, security_views, settings_views, sign_up_views, views
 
 urlpatterns = [
     path("auth/session/", views.Session.as_view()),
@@ -12,6 +12,12 @@ urlpatterns = [
     path("auth/sign-in/", views.SignInSteps.as_view()),
     path("auth/passkey-challenge/", views.PasskeyChallenge.as_view()),
     path("auth/sso/", views.SignOnStart.as_view()),
+    path("auth/sign-up/", sign_up_views.SignUp.as_view()),
+    path("auth/sign-up/inspect/", sign_up_views.InspectSignUpLink.as_view()),
+    path("auth/sign-up/complete/", sign_up_views.CompleteSignUp.as_view()),
+    path("admin/sign-up/", sign_up_views.PortalSignUp.as_view()),
+    path("admin/sign-up/invite/", sign_up_views.InviteToSignUp.as_view()),
+    path("admin/sign-up/withdraw/", sign_up_views.WithdrawSignUpInvitation.as_view()),
     path("account/security/", security_views.AccountSecurity.as_view()),
     path("account/security/setup/", security_views.FactorSetup.as_view()),
     path("account/security/factors/", security_views.SecondFactors.as_view()),

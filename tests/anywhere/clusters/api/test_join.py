@@ -186,7 +186,9 @@ def hidden(code: str, **more: Any) -> dict[str, Any]:
     return facts(code, cluster={"server": "https://127.0.0.1:6443"}, root=root, service=SERVICE, **more)
 
 
-def test_a_cluster_out_of_reach_gets_an_agent(api, fake, settings):
+@pytest.mark.parametrize("allows_private", [True, False])
+def test_a_cluster_out_of_reach_gets_an_agent(api, fake, settings, allows_private):
+    settings.ALLOW_PRIVATE_ADDRESSES = allows_private
     settings.GATE_URL = "https://gate.example.com"
     options = {"proxy": "http://me:secret@proxy:3128"}
     _, code = ask(api, name="hidden", agent_options=options)

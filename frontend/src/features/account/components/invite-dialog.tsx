@@ -35,10 +35,14 @@ export function InvitationLinkDialog({
       <p role="status">
         {mailSentences[state]} {current?.mail_error}
       </p>
-      <p>
-        {state === 'none' || state === 'failed' ? 'Send' : 'You can also send'} them this link. It works once, for 7
-        days.
-      </p>
+      {invited.link ? (
+        <p>
+          {state === 'none' || state === 'failed' ? 'Send' : 'You can also send'} them this link. It works once, for 7
+          days.
+        </p>
+      ) : (
+        <p>A new organization's links are sent only by mail. They work once, for 7 days.</p>
+      )}
     </OneTimeLinkDialog>
   )
 }

@@ -95,9 +95,29 @@ function ResetDialog({ person, onClose }: Opened): ReactElement {
   )
 }
 
+function LiftDialog({ person, onClose }: Opened): ReactElement {
+  const lift = useMutation({
+    mutationFn: () => api.post('/admin/people/{id}/lift-limits/', { path: { id: person.id } }),
+    onSuccess: useRefreshAdministration(),
+  })
+  return (
+    <ConfirmDialog
+      title={person.email}
+      opened
+      verb="Lift limits"
+      busy={lift.isPending}
+      problem={lift.error}
+      onClose={onClose}
+      onConfirm={() => lift.mutate(undefined, { onSuccess: onClose })}
+    >
+      <p>They and the organizations that they own can then use as much as any other. This cannot be undone.</p>
+    </ConfirmDialog>
+  )
+}
+
 export function PersonMenu({ person }: { person: PortalPerson }): ReactElement {
   const isSelf = useMe().id === person.id
-  const [chosen, choose] = useState<Change | 'reset' | null>(null)
+  const [chosen, choose] = useState<Change | 'reset' | 'lift' | null>(null)
   const opened = { person, onClose: () => choose(null) }
   const items = [
     {
@@ -105,6 +125,7 @@ export function PersonMenu({ person }: { person: PortalPerson }): ReactElement {
       disabled: person.is_active ? undefined : 'Enable the account first.',
       onSelect: () => choose('reset'),
     },
+    ...(person.has_sign_up_limits ? [{ label: 'Lift sign-up limits', onSelect: () => choose('lift') }] : []),
     ...changes
       .filter(({ field, to }) => person[field] !== to)
       .map((change) => ({
@@ -117,7 +138,9 @@ export function PersonMenu({ person }: { person: PortalPerson }): ReactElement {
   return (
     <>
       <Menu label={`Actions for ${person.email}`} items={items} />
-      {chosen === 'reset' ? <ResetDialog {...opened} /> : chosen && <ChangeDialog {...opened} change={chosen} />}
+      {chosen === 'reset' && <ResetDialog {...opened} />}
+      {chosen === 'lift' && <LiftDialog {...opened} />}
+      {chosen && typeof chosen === 'object' && <ChangeDialog {...opened} change={chosen} />}
     </>
   )
 }
