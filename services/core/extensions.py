@@ -16,6 +16,8 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 from django.utils.module_loading import import_string
 
 if TYPE_CHECKING:
+    from datetime import datetime
+
     from rest_framework.response import Response
 
     from anywhere.accounts.models import User
@@ -168,3 +170,16 @@ POLICY_HOLDS: Point[Callable[[Service, str], bool]] = Point(
 LAST_BACKUP: Point[Callable[[Service], Callable[[Service], Operation] | None]] = Point(
     "services.backups.actions.backup_if_scheduled",
 )
+
+# Prices and history
+
+# Returns the monthly cost of new services, given the version, plan and requests of each; None without a price.
+INSTALL_PRICES: Point[
+    Callable[[Cluster, Sequence[tuple[Version, str, Mapping[str, float] | None]]], dict[str, Any] | None]
+] = Point("services.metering.estimates.of_install")
+# The same after a change, given each service with its new plan and requests, and whether they change as a stack.
+CHANGE_PRICES: Point[
+    Callable[[Sequence[tuple[Service, str, Mapping[str, float] | None]], bool], dict[str, Any] | None]
+] = Point("services.metering.estimates.of_change")
+# Saves what must outlive the history that is deleted next.
+BEFORE_RETENTION: Point[Callable[[datetime], None]] = Point("services.metering.actions.closing.close_months")

@@ -9,3 +9,7 @@ class MeteringConfig(AppConfig):
     name = "services.metering"
     label = api_tag = "metering"
     default_auto_field = "django.db.models.BigAutoField"
+
+    def ready(self) -> None:
+        """Register the alert source."""
+        from services.metering import alert_source  # noqa: F401

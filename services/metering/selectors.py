@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import datetime
 from typing import Any, NamedTuple
 
@@ -12,7 +12,8 @@ from django.utils import timezone
 from anywhere.accounts.models import Organization
 from anywhere.lib import csv_text, optional_cache
 from catalog.models import Package, Provider
-from services.metering.models import Price, UsageSpan
+from services.core.models import Service
+from services.metering.models import FirstInstall, Price, UsageSpan
 from services.metering.rules import bill
 
 MAX_LINES = 500  # per API response; the export has all lines
@@ -50,6 +51,13 @@ def of_provider(provider: Provider, month: str) -> dict[str, Any]:
     return _answer(_provider_lines(provider, month), _first_usage(provider, provider_spans(provider)), month)
 
 
+def of_customer(provider: Provider, organization: Organization, month: str) -> dict[str, Any]:
+    """Return the lines of the provider's usage report that are about one organization, and their total."""
+    lines = _provider_lines(provider, month, organization=organization)
+    shown = [key._asdict() | _numbers(lines[key]) for key in sorted(lines)]
+    return {"lines": shown, "total": _numbers(bill.total(lines.values()))}
+
+
 def export_organization(organization: Organization, month: str) -> str:
     """Return the month's usage of an organization as CSV."""
     return _table(ServiceKey._fields[:-1], _organization_lines(organization, month), month)
@@ -63,6 +71,16 @@ def export_provider(provider: Provider, month: str) -> str:
 def prices(package: Package) -> QuerySet[Price]:
     """Return the prices of a package, ordered by plan, then newest first."""
     return Price.objects.filter(package=package).order_by("plan", "-since")
+
+
+def price_list(packages: Iterable[Any]) -> bill.PriceList:
+    """Return all prices of the packages with these ids."""
+    return bill.PriceList(map(_tariff, Price.objects.filter(package__in=packages)))
+
+
+def installed_at(service: Service) -> datetime:
+    """Return since when a service counts as an existing one for a price rise."""
+    return FirstInstall.objects.filter(service=service).values_list("at", flat=True).first() or service.created_at
 
 
 def provider_spans(provider: Provider) -> QuerySet[UsageSpan]:
@@ -81,9 +99,11 @@ def _organization_lines(organization: Organization, month: str) -> dict[Any, bil
     return _lines(UsageSpan.objects.filter(organization=organization), month, key)
 
 
-def _provider_lines(provider: Provider, month: str) -> dict[Any, bill.BillLine]:
+def _provider_lines(provider: Provider, month: str, **filters: Any) -> dict[Any, bill.BillLine]:
     return _lines(
-        provider_spans(provider), month, lambda span: CustomerKey(span.organization.slug, span.package.name, span.plan)
+        provider_spans(provider).filter(**filters),
+        month,
+        lambda span: CustomerKey(span.organization.slug, span.package.name, span.plan),
     )
 
 
@@ -92,8 +112,8 @@ def _lines(rows: QuerySet[UsageSpan], month: str, key: Any) -> dict[Any, bill.Bi
     now = timezone.now()
     rows = rows.filter(Q(end=None) | Q(end__gt=start), start__lt=end)
     rows = rows.select_related("service__cluster", "organization", "package__provider").only(
-        "is_installed", "plan", "cpu", "memory", "storage", "start", "end",
-        "service__name", "service__cluster__name", "service__cluster__is_practice",
+        "is_installed", "plan", "cpu", "memory", "storage", "start", "end", "first_installed_at",
+        "service__name", "service__created_at", "service__cluster__name", "service__cluster__is_practice",
         "organization__slug", "package__name", "package__provider__slug",
     )  # fmt: skip
     tariffs = Price.objects.filter(package__in=rows.order_by().values("package"), since__lt=end)
@@ -105,13 +125,14 @@ def _spans(rows: QuerySet[UsageSpan], key: Any, now: datetime) -> Iterator[bill.
         yield bill.Span(
             key(row), row.start, row.end or now, row.package_id, row.plan, row.is_installed,
             row.cpu, row.memory, row.storage, is_free=row.service.cluster.is_practice,
+            installed_at=row.first_installed_at or row.service.created_at,
         )  # fmt: skip
 
 
 def _tariff(price: Price) -> bill.Tariff:
     return bill.Tariff(
         price.package_id, price.plan, price.currency, price.per_hour, price.per_cpu_hour, price.per_memory_hour,
-        price.per_storage_month, price.since,
+        price.per_storage_month, price.since, price.notice_until,
     )  # fmt: skip
 
 
@@ -119,7 +140,13 @@ def _answer(lines: dict[Any, bill.BillLine], first: datetime, month: str) -> dic
     order = sorted(lines, key=lambda key: (-max(lines[key].costs.values(), default=0), -lines[key].hours, key))
     shown = [{**key._asdict(), **_numbers(lines[key])} for key in order[:MAX_LINES]]
     total = _numbers(bill.total(lines.values()))
-    return {"month": month, "months": _months(first), "lines": shown, "total": total, "cut": len(lines) > MAX_LINES}
+    return {
+        "month": month,
+        "months": months_since(first),
+        "lines": shown,
+        "total": total,
+        "cut": len(lines) > MAX_LINES,
+    }
 
 
 def _first_usage(owner: Organization | Provider, rows: QuerySet[UsageSpan]) -> datetime:
@@ -133,7 +160,7 @@ def _first_usage(owner: Organization | Provider, rows: QuerySet[UsageSpan]) -> d
     return first or timezone.now()
 
 
-def _months(first: datetime) -> list[str]:
+def months_since(first: datetime) -> list[str]:
     """Return the months since the first usage, newest first."""
     now = timezone.now()
     found, month = [], first.replace(day=1, hour=0, minute=0, second=0, microsecond=0)

@@ -97,7 +97,7 @@ PAGES = {
     "repositories of the portal": "/admin/repositories",
     "portal status": "/admin/status",
     "overview of a provider": "/p/anywhere",
-    "installs of a provider": "/p/anywhere/installs",
+    "customers of a provider": "/p/anywhere/customers",
     "settings of a provider": "/p/anywhere/settings",
     "packages of a provider": "/p/anywhere/packages",
     "versions of a package": "/p/anywhere/packages/postgresql",

@@ -90,7 +90,7 @@ test('an administrator switches to a provider and to the administration, each wi
       .map((link) => link.textContent)
       .join(' ')
   }
-  expect(await placesOf('Acme')).toBe('Overview Packages Installs Rollouts Support Usage Settings Docs')
+  expect(await placesOf('Acme')).toBe('Overview Packages Customers Rollouts Support Usage Settings Docs')
   expect(await placesOf('Administration')).toBe(
     'Overview People Organizations Providers Repositories Sign-in and mail Audit trail Docs',
   )

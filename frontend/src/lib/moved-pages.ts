@@ -9,6 +9,7 @@ const moves: [RegExp, string][] = [
   [/^(\/o\/[^/]+\/services\/[^/]+\/settings)\/automation$/, '$1/plan'],
   [/^(\/o\/[^/]+)\/repositories$/, '$1/settings/repositories'],
   [/^\/o\/[^/]+\/account$/, '/account'],
+  [/^(\/p\/[^/]+)\/installs$/, '$1/customers'],
   [/^\/status$/, '/admin/status'],
   [/^(\/admin)?\/approvals$/, '/admin/providers'],
 ]

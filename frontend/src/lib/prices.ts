@@ -1,10 +1,7 @@
 /** What the plans of a package cost. */
 import { queryOptions } from '@tanstack/react-query'
 import { api } from '../api/client'
-import type { Price } from '../api/types'
-
-const monthHours = 730
-const gib = 2 ** 30
+import type { Package, Price } from '../api/types'
 
 export const pricesQuery = (provider: string, name: string) =>
   queryOptions({
@@ -42,10 +39,22 @@ export function priceOf(prices: Price[], plan: string, now: number): Price | und
   return newest(plan) ?? newest('')
 }
 
-/** A plan's cost for a 730-hour month, based on its resource requests. */
-export function monthly(price: Price, requests: { cpu: number; memory: number; storage: number } | null): number {
-  const { cpu, memory, storage } = requests ?? { cpu: 0, memory: 0, storage: 0 }
-  const hourly =
-    Number(price.per_hour) + Number(price.per_cpu_hour) * cpu + (Number(price.per_memory_hour) * memory) / gib
-  return hourly * monthHours + (Number(price.per_storage_month) * storage) / gib
-}
+/** The monthly cost of each plan that has a price; `without` are members that a stack leaves out. */
+export const planEstimatesQuery = ({ provider, name, version }: Package, without: string[]) =>
+  queryOptions({
+    queryKey: ['prices', provider.slug, name, version, without],
+    queryFn: ({ signal }) =>
+      api.get('/providers/{provider}/packages/{name}/estimate/', {
+        path: { provider: provider.slug, name },
+        query: { version, without: without.join(',') || undefined },
+        signal,
+      }),
+    staleTime: 60_000,
+  })
+
+/** The monthly cost of a service or a stack at its present size. */
+export const estimateQuery = (kind: 'service' | 'stack', id: string) =>
+  queryOptions({
+    queryKey: [kind, id, 'estimate'],
+    queryFn: ({ signal }) => api.get(`/${kind}s/{id}/estimate/`, { path: { id }, signal }),
+  })

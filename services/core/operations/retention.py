@@ -14,8 +14,9 @@ from anywhere.accounts.models import AuditEntry
 from anywhere.alerts.models import Alert, Notice, ReceivedAlert
 from anywhere.alerts.received import STALE_AFTER
 from anywhere.operations.models import FINAL, Operation
+from services.core import extensions
 from services.core.models import Revision, Service, Sighting, Stack
-from services.core.selectors.availability import counts_at
+from services.core.selectors.availability import counts_at, counts_for_statement
 
 BATCH_SIZE, MAX_BATCHES = 1000, 200  # rows per statement, and statements per table and run; the next run continues
 
@@ -27,6 +28,8 @@ def delete_old_history(now: datetime | None = None) -> dict[str, int]:
     everything.
     """
     moment = now or timezone.now()
+    for save in extensions.BEFORE_RETENTION:
+        save(moment)
     return {name: sum(delete_in_batches(rows)) for name, rows in _expired_rows(moment)}
 
 
@@ -39,7 +42,10 @@ def _expired_rows(now: datetime) -> Iterator[tuple[str, QuerySet[Any]]]:
         yield "operations", done.exclude(named[0] | named[1] | named[2])
     if days := settings.KEEP_EVENTS_DAYS:
         since = now - timedelta(days=days)
-        yield "events", Sighting.objects.filter(at__lt=since).exclude(counts_at(since))
+        yield (
+            "events",
+            Sighting.objects.filter(at__lt=since).exclude(counts_at(since)).exclude(counts_for_statement(now)),
+        )
         yield "alerts", Alert.objects.filter(resolved_at__lt=since)
         yield "notices", Notice.objects.filter(created_at__lt=since, entries=None)
     if days := settings.KEEP_AUDIT_DAYS:

@@ -10,10 +10,13 @@ from django.utils import timezone
 
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
+from anywhere.lib.inheritance import Occasion
 from anywhere.lib.times import format_time
 from catalog.models import Package
-from services.metering import errors
-from services.metering.models import Price
+from services.core.models import Service
+from services.metering import errors, selectors
+from services.metering.models import FirstInstall, Price
+from services.metering.rules.bill import NOTICE
 
 CLOCK_SKEW = timedelta(minutes=5)  # tolerance for a client whose clock is behind
 
@@ -32,7 +35,14 @@ def set_price(package: Package, user: User, plan: str, since: datetime | None, *
     since = max(since or now, now)
     try:
         with transaction.atomic():
-            price = Price.objects.create(package=package, plan=plan, since=since, created_by=user, **amounts)
+            price = Price.objects.create(
+                package=package,
+                plan=plan,
+                since=since,
+                notice_until=max(since, now + NOTICE),
+                created_by=user,
+                **amounts,
+            )
             _audit(package, user, "package.set_price", price)
     except IntegrityError:
         raise errors.price_set_already(since) from None
@@ -47,6 +57,12 @@ def remove_price(price: Price, user: User) -> None:
             raise errors.price_in_effect()
         _audit(price.package, user, "package.remove_price", found)
         found.delete()
+
+
+def keep_notice(original: Service, heir: Service, occasion: Occasion) -> None:
+    """Let a successor count as installed when the original was."""
+    at = min(selectors.installed_at(original), selectors.installed_at(heir))
+    FirstInstall.objects.update_or_create(service=heir, defaults={"at": at})
 
 
 def _audit(package: Package, user: User, action: str, price: Price) -> None:

@@ -35,6 +35,7 @@ class CurrentUsage(NamedTuple):
     cpu: float
     memory: int
     storage: int
+    first_installed_at: datetime | None
 
 
 def shards() -> dict[UUID, list[UUID]]:
@@ -83,18 +84,20 @@ def _current_usage(scope: Q, now: datetime) -> dict[UUID, CurrentUsage]:
     rows = Service.objects.filter(scope, is_installed, state=ServiceState.PRESENT)
     rows = rows.exclude(is_trial=True, created_at__gt=now - FREE_TRIAL)
     found = {
-        key: CurrentUsage(organization, package, True, plan, *_amounts(requested or {}))
-        for key, organization, package, plan, requested in rows.values_list(
-            "pk", "organization_id", "package_id", "plan", "objects_seen__requested"
+        key: CurrentUsage(organization, package, True, plan, *_amounts(requested or {}), first_install)
+        for key, organization, package, plan, requested, first_install in rows.values_list(
+            "pk", "organization_id", "package_id", "plan", "objects_seen__requested", "first_install__at"
         )
     }
     # Volumes on a removed cluster are not metered, because nobody can delete them through the portal.
     there = unused_volumes().filter(scope).exclude(cluster__state=ClusterState.REMOVED)
     there = there.exclude(service__is_trial=True, service__created_at__gt=now - FREE_TRIAL)
     there = there.exclude(service__state=ServiceState.SCRATCH)
-    kept = there.values_list("service_id", "organization_id", "service__package_id", "size")
-    for key, organization, package, size in kept.order_by():
-        row = found.get(key, CurrentUsage(organization, package, False, "", 0.0, 0, 0))
+    kept = there.values_list(
+        "service_id", "organization_id", "service__package_id", "size", "service__first_install__at"
+    )
+    for key, organization, package, size, first_install in kept.order_by():
+        row = found.get(key, CurrentUsage(organization, package, False, "", 0.0, 0, 0, first_install))
         found[key] = row._replace(storage=row.storage + _bytes(size))
     return found
 

@@ -23,7 +23,6 @@ from services.metering.actions import prices
 from services.metering.models import Price
 
 MONTH = OpenApiParameter("month", str, description="Such as 2026-12, in UTC. Default: the current month.")
-AMOUNTS = ("per_hour", "per_cpu_hour", "per_memory_hour", "per_storage_month")
 
 
 class MoneyOut(Out):
@@ -91,6 +90,9 @@ class PriceOut(Out):
         max_digits=14, decimal_places=6, help_text="Per GiB-month (730 hours)."
     )
     since = serializers.DateTimeField()
+    notice_until = serializers.DateTimeField(
+        allow_null=True, help_text="If it is a rise for a service installed before `since`, it applies from this time."
+    )
 
 
 class SetPriceIn(In):
@@ -111,7 +113,8 @@ class SetPriceIn(In):
         return value.upper()
 
 
-def _month(request: ApiRequest) -> str:
+def read_month(request: ApiRequest) -> str:
+    """Return the month that a request asks for."""
     text = request.query_params.get("month") or f"{timezone.now():%Y-%m}"
     if not re.fullmatch(r"20\d\d-(0[1-9]|1[0-2])", text):
         raise errors.unknown_month(text)
@@ -127,7 +130,7 @@ class MonthlyUsage(ApiView):
     def get(self, request: ApiRequest, org: str) -> Response:
         """Return plan hours, CPU, memory and storage by service, with their costs; the most expensive first."""
         organization = organizations.get_organization(request.user, org)
-        return self.show(MonthUsageOut, selectors.of_organization(organization, _month(request)))
+        return self.show(MonthUsageOut, selectors.of_organization(organization, read_month(request)))
 
 
 class UsageExport(ApiView):
@@ -138,7 +141,7 @@ class UsageExport(ApiView):
     @extend_schema(operation_id="usage_export", parameters=[MONTH], responses=CSV)
     def get(self, request: ApiRequest, org: str) -> HttpResponse:
         """Return the month's usage as CSV."""
-        organization, month = organizations.get_organization(request.user, org), _month(request)
+        organization, month = organizations.get_organization(request.user, org), read_month(request)
         return csv_download(selectors.export_organization(organization, month), f"{org}-usage-{month}")
 
 
@@ -151,7 +154,7 @@ class ProviderUsage(ApiView):
     def get(self, request: ApiRequest, slug: str) -> Response:
         """Return the usage by organization, package and plan, without names of services."""
         provider = catalog.get_provider(request.user, slug)
-        return self.show(ProviderMonthUsageOut, selectors.of_provider(provider, _month(request)))
+        return self.show(ProviderMonthUsageOut, selectors.of_provider(provider, read_month(request)))
 
 
 class ProviderUsageExport(ApiView):
@@ -162,7 +165,7 @@ class ProviderUsageExport(ApiView):
     @extend_schema(operation_id="providers_usage_export", parameters=[MONTH], responses=CSV)
     def get(self, request: ApiRequest, slug: str) -> HttpResponse:
         """Return the month's usage as CSV."""
-        provider, month = catalog.get_provider(request.user, slug), _month(request)
+        provider, month = catalog.get_provider(request.user, slug), read_month(request)
         return csv_download(selectors.export_provider(provider, month), f"{slug}-usage-{month}")
 
 
@@ -181,6 +184,7 @@ class Prices(ApiView):
     def post(self, request: ApiRequest, provider: str, name: str) -> Response:
         """Set the price of a plan from now or a later time. Requires an owner of the provider's organization.
 
+        A rise reaches existing services 30 days after this request at the earliest.
         For packages from a repository shared with everybody, it requires an administrator of the portal.
         """
         package = catalog.get_priced_package(request.user, f"{provider}/{name}")

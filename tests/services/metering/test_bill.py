@@ -1,5 +1,6 @@
 """What a month costs when plans and prices change in between."""
 
+from dataclasses import replace
 from datetime import UTC, datetime
 from decimal import Decimal
 
@@ -76,3 +77,28 @@ def test_the_total_is_the_sum_of_what_is_shown():
 
 def test_a_month_ends_where_the_next_begins():
     assert bill.month_of("2026-12") == (datetime(2026, 12, 1, tzinfo=UTC), datetime(2027, 1, 1, tzinfo=UTC))
+
+
+def announced(day, until, per_hour, **fields):
+    return replace(tariff(at(day), per_hour=per_hour, **fields), notice_until=at(until))
+
+
+TWO = tariff(LONG_AGO, per_hour="2")
+
+
+@pytest.mark.parametrize(
+    ("tariffs", "daily"),
+    [
+        pytest.param([TWO, announced(3, 8, "5")], {"EUR": 7 * 2 + 3 * 5}, id="rise"),
+        pytest.param([TWO, announced(3, 8, "1")], {"EUR": 2 * 2 + 8 * 1}, id="cut"),
+        pytest.param([announced(3, 8, "5")], {"EUR": 3 * 5}, id="first price"),
+        pytest.param([TWO, announced(3, 8, "1", currency="USD")], {"EUR": 7 * 2, "USD": 3}, id="other currency"),
+        pytest.param([TWO, announced(3, 8, "5", plan="small")], {"EUR": 7 * 2 + 3 * 5}, id="own price of the plan"),
+        pytest.param([TWO, announced(3, 8, "1", per_cpu_hour="1")], {"EUR": 7 * 2 + 3}, id="one amount rises"),
+        pytest.param([TWO, announced(3, 8, "900"), announced(4, 9, "5")], {"EUR": 8 * 2 + 2 * 5}, id="lesser rise"),
+        pytest.param([TWO, announced(3, 8, "900"), announced(4, 9, "2")], {"EUR": 10 * 2}, id="taken back"),
+        pytest.param([TWO, announced(1, 8, "5")], {"EUR": 10 * 5}, id="installed at the new price"),
+    ],
+)
+def test_only_a_rise_waits_for_its_notice(tariffs, daily):
+    assert costs([span(at(1), at(11))], tariffs)["db"] == {currency: 24 * cost for currency, cost in daily.items()}

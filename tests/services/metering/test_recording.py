@@ -97,3 +97,9 @@ def test_shards_record_every_organization_and_leave_the_spans_of_others_open():
         tasks.record()
         backlog.run_due()
     assert [span.end for span in UsageSpan.objects.all()] == [None] * 12
+
+
+def test_a_scratch_service_of_verify_is_free_unless_it_is_kept(acme):
+    factories.service(acme, is_trial=True)
+    assert record(timezone.now() + timedelta(hours=3)) == 0
+    assert record(timezone.now() + timedelta(days=2)) == 1

@@ -70,6 +70,7 @@ def test_a_package_is_installed_backed_up_restored_and_removed(world, storage):
     parent = verify(world)
     assert parent.state == "succeeded", parent.error
     assert kinds(parent) == ["install", "back_up", "install", "uninstall", "uninstall"]
+    assert list(parent.organization.services.values_list("is_trial", flat=True)) == [True, True]
     (result,) = results(world)
     assert (result["outcome"], result["version"], result["report"]) == ("passed", "1.0.0", parent.result["report"])
     assert "Kubernetes v1.36.3" in result["report"] and "store:1" in result["report"]

@@ -8,10 +8,10 @@ const overviewRoute = createRoute({
   component: lazyRouteComponent(() => import('./overview-page'), 'OverviewPage'),
 })
 
-const installsRoute = createRoute({
+const customersRoute = createRoute({
   getParentRoute: () => providerRoute,
-  path: '/installs',
-  component: lazyRouteComponent(() => import('./installs-page'), 'InstallsPage'),
+  path: '/customers',
+  component: lazyRouteComponent(() => import('./customers-page'), 'CustomersPage'),
 })
 
 const settingsRoute = createRoute({
@@ -60,7 +60,7 @@ export const newProviderRoute = createRoute({
 
 export const providerRoutes = [
   overviewRoute,
-  installsRoute,
+  customersRoute,
   settingsRoute,
   packagesRoute,
   packageVersionsRoute,

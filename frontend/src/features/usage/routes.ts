@@ -1,4 +1,4 @@
-/** /o/<org>/usage: the organization's usage; /p/<provider>/usage: usage and prices of the provider's packages. */
+/** An organization's usage and statements, and a provider's usage, prices and statements. */
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router'
 import { orgRoute, providerRoute } from '../../lib/parent-routes'
 
@@ -19,5 +19,19 @@ const providerUsageRoute = createRoute({
   component: lazyRouteComponent(() => import('./provider-usage-page'), 'ProviderUsagePage'),
 })
 
-export const usageRoutes = [usageRoute] as const
-export const providerUsageRoutes = [providerUsageRoute] as const
+const statementRoute = createRoute({
+  getParentRoute: () => orgRoute,
+  path: '/usage/statements/$from',
+  validateSearch: month,
+  component: lazyRouteComponent(() => import('./statement-page'), 'StatementPage'),
+})
+
+const customerRoute = createRoute({
+  getParentRoute: () => providerRoute,
+  path: '/customers/$customer',
+  validateSearch: month,
+  component: lazyRouteComponent(() => import('./customer-page'), 'CustomerPage'),
+})
+
+export const usageRoutes = [usageRoute, statementRoute] as const
+export const providerUsageRoutes = [providerUsageRoute, customerRoute] as const

@@ -1,6 +1,6 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { money, monthly, priceOf } from '../../lib/prices'
+import { money, priceOf } from '../../lib/prices'
 import { violations } from '../../test/axe'
 import { renderAt } from '../../test/render'
 import { answer, listOf, problem } from '../../test/server'
@@ -76,7 +76,6 @@ test('a plan uses its own price, otherwise the general one, and never a future o
 })
 
 test('amounts', () => {
-  expect(monthly(price('2026-01-01T00:00Z'), { cpu: 2, memory: 0, storage: 10 * 2 ** 30 })).toBeCloseTo(1461)
   expect(money('0.000250', 'EUR', 6)).toBe('€0.00025')
   expect(money(1, 'A1B')).toBe('1 A1B')
   const data = new FormData()

@@ -10,6 +10,7 @@ import { Empty, QueryView, SkeletonCard } from '../../components/states'
 import { useOrg } from '../../lib/session'
 import { usageQuery } from './api/usage'
 import { MonthChoice } from './components/month-choice'
+import { StatementsCard } from './components/statements-card'
 import { type Column, UsageTable } from './components/usage-table'
 import { usageTexts } from './rules/texts'
 import { monthName } from './rules/usage'
@@ -73,6 +74,7 @@ export function UsagePage(): ReactElement {
       >
         {(found) => <UsageTable found={found} columns={columns(org)} />}
       </QueryView>
+      {query.data && <StatementsCard org={org} month={query.data.month} />}
     </>
   )
 }

@@ -8,10 +8,12 @@ import typer
 
 from anywhere.cli.lib import output
 from anywhere.cli.lib.session import connected
+from anywhere.cli.services import statements
 
 Provider = Annotated[str, typer.Argument(help="The short name of the provider.")]
 
 app = typer.Typer(no_args_is_help=True)
+app.command("customers")(statements.customers)
 
 
 @app.command("list")

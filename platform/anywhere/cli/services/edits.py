@@ -9,7 +9,7 @@ from typing import Any
 import typer
 from rich.text import Text
 
-from anywhere.cli.lib import output
+from anywhere.cli.lib import output, prices
 from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.errors import DONE, REFUSED, CliError, quoted
 
@@ -101,6 +101,7 @@ def _print(found: dict[str, Any]) -> None:
         output.out.print(Text.assemble((title, "bold"), f"  {one['effect']}"))
         if one["diff"]:
             output.out.print(Text(one["diff"], "dim"))
+    prices.show(found.get("price"), is_result=True)
     for warning in found.get("warnings", []):
         output.err.print(Text(f"Warning: {warning['detail']} {warning['way']}", "yellow"))
     for refusal in found["refusals"]:

@@ -11,13 +11,13 @@ import typer
 from rich.text import Text
 
 from anywhere.cli.catalog import releases
-from anywhere.cli.lib import completion, errors, output
+from anywhere.cli.lib import completion, errors, output, prices
 from anywhere.cli.lib.client import Client, reference_of
 from anywhere.cli.lib.packages import package_to_install
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.values import Files, Jsons, SetFiles, Sets, Strings, ValueOptions
 from anywhere.cli.lib.waiting import HookTimeout, Timeout, Wait
-from anywhere.cli.services import binds, labels
+from anywhere.cli.services import binds, labels, management
 from anywhere.cli.services.binds import Binds
 
 CHECKED = ("name", "plan", "version", "namespace", "without", "values")  # the choices that preflight takes
@@ -45,6 +45,9 @@ def install(
     without: Annotated[list[str] | None, typer.Option(help="A member of a stack to leave out.")] = None,
     hook_timeout: HookTimeout = 0,
     label: Annotated[list[str] | None, typer.Option(help="A label of the service, as name=value. Repeatable.")] = None,
+    managed: Annotated[
+        bool, typer.Option("--managed", help="Let its provider manage it. With --dry-run, read first what that grants.")
+    ] = False,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only check whether it fits the cluster.")] = False,
     wait: Wait = False,
     timeout: Timeout = 900,
@@ -74,9 +77,13 @@ def install(
         "hook_seconds": hook_timeout, "labels": labels.read(label or ()),
     }  # fmt: skip
     body |= {key: value for key, value in chosen.items() if value}
+    if managed:
+        management.print_package_consent(client, package)
+        body["managed"] = True
+    checked = {key: body[key] for key in CHECKED if key in body} | {"package": package, "clusters": [cluster]}
     if dry_run:
-        checked = {key: body[key] for key in CHECKED if key in body}
-        return _preflight(client, {**checked, "package": package, "clusters": [cluster]}, timeout)
+        return _preflight(client, checked, timeout)
+    prices.before_install(client, checked)
     address = {"package": "services/", "stack": "stacks/"}[what]
     operation = client.post(client.org + address, body)
     code = output.follow(client, operation, wait, timeout)
@@ -97,6 +104,7 @@ def _preflight(client: Client, body: dict[str, Any], timeout: float) -> int:
     for finding in [] if output.options.json else found["findings"]:
         text = " ".join(filter(None, (f"{finding['title']}.", finding.get("detail"), finding.get("fix"))))
         output.out.print(Text(text, LEVELS.get(finding["level"], "dim")), soft_wrap=True)
+    prices.show(found.get("price"), is_result=True)
     return errors.DONE if fits else errors.REFUSED
 
 

@@ -7,7 +7,7 @@ from typing import Annotated, Any
 import typer
 from rich.text import Text
 
-from anywhere.cli.lib import errors, output, times
+from anywhere.cli.lib import errors, output, prices, times
 from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
 from anywhere.cli.lib.session import connected
@@ -138,6 +138,8 @@ def rotate(
 
 def _add_or_change(client: Client, path: str, kind: str, spec: dict[str, Any], key: str) -> None:
     """Replace the policy of this kind whose spec has the same `key`, or add one."""
+    if kind in ("disk", "load"):
+        prices.at_present(client, path.removesuffix("policies/"))
     checked = client.post(f"{path}preview/", {"kind": kind, "spec": spec})["spec"]
     same = [
         one for one in client.get(path)["policies"] if one["kind"] == kind and one["spec"].get(key) == checked.get(key)

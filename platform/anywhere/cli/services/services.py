@@ -10,7 +10,7 @@ import typer
 from rich.text import Text
 
 from anywhere.cli.catalog import releases
-from anywhere.cli.lib import errors, output
+from anywhere.cli.lib import errors, output, prices
 from anywhere.cli.lib.client import reference_of
 from anywhere.cli.lib.completion import Namespace, ServiceName, clusters
 from anywhere.cli.lib.errors import DONE
@@ -23,6 +23,7 @@ from anywhere.cli.services import (
     exports,
     labels,
     major_upgrade,
+    management,
     removal,
     sharing,
     sizing,
@@ -93,6 +94,7 @@ def show(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") ->
     doing = f"{output.operation_label(operation)}: {operation['state']}" if operation else "nothing"
     output.out.print(Text(f"Operation      {doing}"))
     output.out.print(Text.assemble("Health         ", output.verdict(service), f"  {service['health']['reason']}"))
+    management.print_summary(client, service)
     if service.get("has_variables") and not service.get("is_job"):
         urls = (one["url"] for one in client.get(f"services/{service['id']}/connect/")["endpoints"] if one["url"])
         url = next(urls, f"none; anywhere open {service['name']}{output.here()} opens it through the portal")
@@ -102,7 +104,7 @@ def show(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") ->
             f"Role           read-only standby: anywhere standbys list {service['name']}{output.here()}", soft_wrap=True
         )
     if service.get("availability"):
-        output.out.print(f"Availability   {_availability(service['availability'])}", soft_wrap=True)
+        output.out.print(f"Availability   {availability_text(service['availability'])}", soft_wrap=True)
     if service.get("version_state") in ("withdrawn", "deprecated"):
         details = {key: service[name] for key, name in (("reason", "version_reason"), ("successor", "successor"))}
         notice = releases.version_text({"version": service["version"], "state": service["version_state"], **details})
@@ -115,7 +117,7 @@ def show(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") ->
         output.out.print("Requests       " + _costs(service["costs"]))
 
 
-def _availability(measured: dict[str, Any]) -> str:
+def availability_text(measured: dict[str, Any]) -> str:
     """Return "99.95 % in the last 30 days: observed for 12 d, down for 9 min"."""
     if measured["percent"] is None:
         return "not measured yet"
@@ -194,6 +196,7 @@ def change(
         body["sizes"] = "plan" if edits.takes_plan_size(client, service, body, plan_size) else "keep"
     if dry_run:
         return edits.plan(client, f"services/{service['id']}/", {**body, "merge": True}, timeout)
+    prices.before_change(client, f"services/{service['id']}/", {**body, "merge": True})
     return output.follow(client, edits.patch(client, service, body), wait, timeout)
 
 
@@ -232,6 +235,7 @@ def scale(
     client = connected()
     service = client.service(name, cluster, namespace)
     body = {"replicas": replicas} | ({"component": component} if component else {})
+    prices.before_change(client, f"services/{service['id']}/", body)
     return output.follow(client, client.act(service, "scale", body), wait, timeout)
 
 

@@ -8,7 +8,7 @@ from typing import Annotated, Any
 import typer
 from rich.text import Text
 
-from anywhere.cli.lib import errors, output
+from anywhere.cli.lib import errors, output, prices
 from anywhere.cli.lib.client import Client, reference_of
 from anywhere.cli.lib.completion import Namespace, StackName, clusters
 from anywhere.cli.lib.errors import DONE
@@ -100,6 +100,7 @@ def change(
         raise errors.nothing_to_change("--plan, -f or --set")
     if dry_run:
         return edits.plan(client, f"stacks/{stack['id']}/", body, timeout)
+    prices.before_change(client, f"stacks/{stack['id']}/", body)
     operation = client.call("PATCH", f"stacks/{stack['id']}/", body, seen=stack.get("generation"))
     return output.follow(client, operation, wait, timeout)
 
@@ -118,6 +119,7 @@ def scale(
     client = connected()
     stack = client.stack(name, cluster, namespace)
     body = {"replicas": {member: replicas}}
+    prices.before_change(client, f"stacks/{stack['id']}/", body)
     operation = client.call("PATCH", f"stacks/{stack['id']}/", body, seen=stack.get("generation"))
     return output.follow(client, operation, wait, timeout)
 

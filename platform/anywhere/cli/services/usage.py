@@ -36,7 +36,8 @@ def usage(
         return
     names = ("organization", "package", "plan") if provider else ("name", "cluster", "package", "plan")
     rows = [
-        [*(line[name] for name in names), *(line[name] for name in AMOUNTS), _costs(line)] for line in found["lines"]
+        [*(line[name] for name in names), *(line[name] for name in AMOUNTS), costs_text(line)]
+        for line in found["lines"]
     ]
     where = " outside of practice clusters" if provider else ""
     head = ("CPU H", "MEMORY GIB H", "STORAGE GIB H", "COST")
@@ -47,12 +48,13 @@ def usage(
         total = ", ".join(f"{found['total'][name]:g} {label}" for name, label in AMOUNTS.items())
         is_free = not provider and all(line["is_practice"] for line in found["lines"])
         free = "Practice clusters are free." if is_free else "Nothing has a price."
-        output.out.print(f"In {found['month']}: {total}. {_costs(found['total']) or free}")
+        output.out.print(f"In {found['month']}: {total}. {costs_text(found['total']) or free}")
     if found["cut"]:
         output.out.print(LINES_CUT, soft_wrap=True)
 
 
-def _costs(line: dict[str, Any]) -> str:
+def costs_text(line: dict[str, Any]) -> str:
+    """Return the costs of a line as "12.00 EUR + 3.00 USD"."""
     return " + ".join(f"{one['amount']} {one['currency']}" for one in line["costs"])
 
 
@@ -71,11 +73,18 @@ def list_prices(package: PackageName) -> None:
         output.document(found)
         return
     rows = [
-        (p["plan"] or "all others", p["currency"], *(f"{float(p[name]):g}" for name in PARTS), p["since"][:16], p["id"])
+        (
+            p["plan"] or "all others",
+            p["currency"],
+            *(f"{float(p[name]):g}" for name in PARTS),
+            p["since"][:16],
+            p["id"],
+            (p.get("notice_until") or p["since"])[:16],
+        )
         for p in found
     ]
     head = ("PLAN", "CURRENCY", "HOUR", "CPU HOUR", "GIB HOUR", "GIB OF STORAGE A MONTH", "SINCE (UTC)", "ID")
-    output.table(head, rows, f"{package} has no price.")
+    output.table((*head, "AS A RISE FROM"), rows, f"{package} has no price.")
 
 
 PARTS = ("per_hour", "per_cpu_hour", "per_memory_hour", "per_storage_month")
@@ -92,11 +101,19 @@ def set_price(
     per_storage_month: Annotated[str, typer.Option(help="Per GiB of volumes per month (730 hours).")] = "0",
     since: Annotated[str, typer.Option(help="Start time, such as 2027-01-01T00:00Z; now by default.")] = "",
 ) -> None:
-    """Set what a plan costs from now on or later. What was used already keeps its price."""
+    """Set what a plan costs from now on or later. A rise reaches existing services after 30 days of notice."""
     body = {"plan": plan, "currency": currency, "since": since or None}
     amounts = dict(zip(PARTS, (per_hour, per_cpu_hour, per_memory_hour, per_storage_month), strict=True))
     found = connected().post(_address(package), body | amounts)
-    output.result(found, f"The price takes effect at {found['since'][:16].replace('T', ' ')} UTC.")
+    sentence = f"The price takes effect at {_minute(found['since'])} UTC."
+    if (notice := found.get("notice_until")) and notice != found["since"]:
+        sentence += f" If it is a rise, existing services pay it from {_minute(notice)} UTC, and their organizations"
+        sentence += " get an alert now."
+    output.result(found, sentence)
+
+
+def _minute(time: str) -> str:
+    return time[:16].replace("T", " ")
 
 
 @prices_app.command("remove")

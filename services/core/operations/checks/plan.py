@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any
 
@@ -21,6 +21,7 @@ from anywhere.operations.errors import OperationFailed
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from catalog.models import Version
+from services.core import extensions
 from services.core.actions import service_choices
 from services.core.actions.service_choices import Choice
 from services.core.models import Service
@@ -54,11 +55,12 @@ class Comparison:
     warnings: list[dict[str, str]] = field(default_factory=list)
     why_unknown: str = ""  # set when the chart was not rendered
     objects: Sequence[Object] = field(default=(), repr=False)  # as rendered
+    requests: Mapping[str, float] | None = None  # of those objects
 
 
 @handler("plan", steps=(("compare", "Compare"),), deadline_seconds=90, is_read_only=True)
 def plan(run: Run) -> None:
-    """Set the result to {values, sizes, changes, refusals, warnings, summary} of the change, without applying it.
+    """Set the result to {values, sizes, changes, refusals, warnings, summary, price}, without applying the change.
 
     With `parts`, the members of a stack, the result covers all members; paths are prefixed with the member.
     """
@@ -76,7 +78,16 @@ def plan(run: Run) -> None:
         "refusals": refused,
         "warnings": warned,
         "summary": "This change is refused." if refused else summary,
+        "price": None if refused else _price(parts, answers),
     }
+
+
+def _price(parts: Sequence[Mapping[str, Any]], answers: Sequence[Comparison]) -> dict[str, Any] | None:
+    sized = [
+        (Service.objects.get(pk=part["service"]), part["plan"], answer.requests)
+        for part, answer in zip(parts, answers, strict=True)
+    ]
+    return next((estimate(sized, bool(parts[0].get("member"))) for estimate in extensions.CHANGE_PRICES), None)
 
 
 def _of_member(part: Mapping[str, Any], answers: Sequence[Mapping[str, str]]) -> list[Mapping[str, str]]:
@@ -109,7 +120,7 @@ def _compare_part(run: Run, request: dict[str, Any]) -> Comparison:
     found = effective_values.secrets_among(version, request["values"], compared.objects)
     run.secrets |= found_secrets.in_objects(compared.objects) | found_secrets.texts_of(leaf.value for leaf in found)
     request["values_changed"] = edits.with_masks(request.get("values_changed", []), [leaf.path for leaf in found])
-    return compared
+    return replace(compared, requests=after.resources(compared.objects))
 
 
 def _refusal(code: str, detail: str, way: str = "", path: str = "") -> dict[str, str]:

@@ -289,7 +289,7 @@ Parts = Sequence[tuple[str, DesiredRelease]]
 
 @handler("preflight", steps=(("check", "Check each cluster"),), deadline_seconds=60, is_read_only=True)
 def preflight(run: Run) -> None:
-    """Set the result for every requested cluster: {clusters: [{cluster, verdict, findings, requests}]}.
+    """Set the result for every requested cluster: {clusters: [{cluster, verdict, findings, requests, price}]}.
 
     With `any_namespace`, a cluster that is restricted to one namespace is checked for that namespace.
     With `parts`, the members of a stack, the result covers all members together.
@@ -326,8 +326,12 @@ def _desired_release(run: Run, requested: Mapping[str, Any], part: Mapping[str, 
 def _cluster_result(run: Run, cluster: Cluster, parts: Parts) -> dict[str, Any]:
     reference = {"id": str(cluster.pk), "name": cluster.name, "is_practice": cluster.is_practice}
     requests: dict[str, float] = {}
+    price = None
     try:
-        found, requests = _check_cluster(run, cluster, parts)
+        found, rendered = _check_cluster(run, cluster, parts)
+        if rendered:
+            requests = demands.from_objects([obj for objects in rendered for obj in objects]).totals
+        price = _price(cluster, parts, rendered)
     except InvalidChart as exc:
         found = [_chart_refused(exc)]
     except (PortalBusy, Stopped) as exc:
@@ -340,8 +344,16 @@ def _cluster_result(run: Run, cluster: Cluster, parts: Parts) -> dict[str, Any]:
         database.close()
     return {
         "cluster": reference, "verdict": rules.verdict(found), "findings": rules.as_documents(found),
-        "requests": requests,
+        "requests": requests, "price": price,
     }  # fmt: skip
+
+
+def _price(cluster: Cluster, parts: Parts, rendered: Sequence[Sequence[Object]]) -> dict[str, Any] | None:
+    sized = [
+        (wanted.version, wanted.plan, wanted.resources(objects))
+        for (_, wanted), objects in zip(parts, rendered or [()] * len(parts), strict=True)
+    ]
+    return next((estimate(cluster, sized) for estimate in extensions.INSTALL_PRICES), None)
 
 
 _NOT_REGISTERED = {
@@ -358,24 +370,24 @@ def _chart_refused(refusal: InvalidChart) -> Finding:
     return preflight_findings.chart_refused(refusal.code, refusal.title, refusal.detail)
 
 
-def _check_cluster(run: Run, cluster: Cluster, parts: Parts) -> tuple[list[Finding], dict[str, float]]:
+def _check_cluster(run: Run, cluster: Cluster, parts: Parts) -> tuple[list[Finding], list[Sequence[Object]]]:
+    """Return the findings, and the objects of each part if they were rendered."""
     if cluster.state != ClusterState.REGISTERED:
-        return [_NOT_REGISTERED[ClusterState(cluster.state)]()], {}
+        return [_NOT_REGISTERED[ClusterState(cluster.state)]()], []
     if cluster.reachable is False:
-        return [preflight_findings.cluster_unreachable(cluster.unreachable_reason)], {}
+        return [preflight_findings.cluster_unreachable(cluster.unreachable_reason)], []
     for _, wanted in parts:
         package = wanted.version.package
         if problem := names.problem_with_install(package.provider.slug, package.name, wanted.release, wanted.namespace):
-            return [preflight_findings.name_invalid(*problem)], {}
+            return [preflight_findings.name_invalid(*problem)], []
         if previews.is_withheld(cluster, run.operation.requested_by, wanted.version, wanted.values):
-            return [preflight_findings.after_approval()], {}
+            return [preflight_findings.after_approval()], []
     with run.connect(access_of(cluster)) as gateways:
         if len(parts) == 1:
             checked = check(cluster, gateways, parts[0][1])
-            return checked.findings, demands.from_objects(checked.objects).totals
+            return checked.findings, [checked.objects]
         rendered = render_parts(cluster, gateways, parts)
-        totals = demands.from_objects([obj for _, _, objects in rendered for obj in objects]).totals
-        return findings_for_stack(cluster, gateways, rendered), totals
+        return findings_for_stack(cluster, gateways, rendered), [objects for _, _, objects in rendered]
 
 
 def render_parts(

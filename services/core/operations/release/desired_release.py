@@ -6,7 +6,7 @@ import json
 import secrets as randomness
 import string
 import uuid
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -20,6 +20,8 @@ from anywhere.helm.gateway import ReleaseRequest
 from anywhere.operations.run import Run
 from catalog import selectors as catalog
 from catalog.models import Version
+from catalog.rules.costs import at_least_declared
+from catalog.rules.requests import total_requests
 from catalog.rules.schema import generated_secrets
 from catalog.rules.values import find, insert_secrets, overlay
 from services.core import extensions
@@ -45,6 +47,14 @@ class DesiredRelease:
     merged: dict[str, Any] = field(repr=False)
     secret_values: tuple[str, ...] = field(default=(), repr=False)
     owner: str = ""  # the id of the service
+    plan: str = ""
+
+    def resources(self, objects: Sequence[Mapping[str, Any]]) -> dict[str, float] | None:
+        """Return what its rendered objects request, counted as for a plan in the catalogue; None if that is unknown."""
+        try:
+            return at_least_declared(total_requests(objects), self.version.definition, self.merged) if objects else None
+        except (ValueError, TypeError):  # an invalid amount, which the cluster refuses
+            return None
 
     def request(self, description: str = "", timeout_seconds: int = 120) -> ReleaseRequest:
         """Return the request for the Helm gateway."""
@@ -84,6 +94,7 @@ def build(
         merged=merged,
         secret_values=tuple(found_secrets.texts_of(secrets.values())),
         owner=owner,
+        plan=plan,
     )
 
 

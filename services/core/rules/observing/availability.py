@@ -7,10 +7,10 @@ until a lost node was noticed.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass
-from datetime import datetime
-from itertools import pairwise
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from itertools import groupby, pairwise
 
 DAYS = 30
 UPTIME = "uptime"  # the kind of the sightings that only availability reads
@@ -28,6 +28,8 @@ class Availability:
     observed_seconds: int
     down_seconds: int
     days: int = DAYS
+    outages: int = field(default=0, compare=False)
+    recoveries: tuple[float, ...] = field(default=(), compare=False)  # the seconds of each outage that has ended
 
     @property
     def percent(self) -> float | None:
@@ -41,24 +43,36 @@ def measure(
 ) -> Availability:
     """Return the availability between two times; `changes` are (time, state), oldest first.
 
-    Waiting for the first pod after an install or a suspension is not downtime.
+    Waiting for the first pod after an install or a suspension is not downtime. An outage lasts until the service is
+    seen up again.
     """
-    up = down = 0.0
-    is_starting, pauses = True, disjoint(pauses)
-    for (since, state), (until, _) in pairwise([*changes, (end, "")]):
-        span = max(since, start), min(until, end)
-        seconds = _overlap(span, span)
+    periods = groupby(_counted(changes, start, end, disjoint(pauses)), key=lambda period: period[0])
+    runs = [(is_down, sum(length.total_seconds() for _, length in group)) for is_down, group in periods]
+    outages = [seconds for is_down, seconds in runs if is_down]
+    recoveries = tuple(seconds for is_down, seconds in runs[:-1] if is_down)
+    return Availability(round(sum(seconds for _, seconds in runs)), round(sum(outages)), DAYS, len(outages), recoveries)
+
+
+def _counted(
+    changes: Sequence[tuple[datetime, str]], start: datetime, end: datetime, pauses: Sequence[Span]
+) -> Iterator[tuple[bool, timedelta]]:
+    """Yield (is down, length) of the periods that count, in order."""
+    is_starting = True
+    for (changed_at, state), (replaced_at, _) in pairwise([*changes, (end, "")]):
+        since, until = max(changed_at, start), min(replaced_at, end)
         is_starting = state == "suspended" or (is_starting and state not in (*UP, "failed"))
         if state in UP:
-            paused = sum(_overlap(span, pause) for pause in pauses)
-            up, down = up + seconds - paused, down + paused
-        elif state in DOWN and not is_starting:
-            down += seconds
-    return Availability(round(up + down), round(down))
-
-
-def _overlap(one: Span, other: Span) -> float:
-    return max(0.0, (min(one[1], other[1]) - max(one[0], other[0])).total_seconds())
+            for paused_at, resumed_at in pauses:
+                first, last = max(paused_at, since), min(resumed_at, until)
+                if first < last:
+                    if since < first:
+                        yield False, first - since
+                    yield True, last - first
+                    since = last
+            if since < until or since == changed_at == end:  # a recovery counts from its first observation
+                yield False, until - since
+        elif state in DOWN and not is_starting and since < until:
+            yield True, until - since
 
 
 def disjoint(spans: Sequence[Span]) -> list[Span]:

@@ -119,3 +119,10 @@ def test_an_outage_counts_before_the_next_observation_is_saved(service):
     service.refresh_from_db()
     now = service.observed_at + timedelta(seconds=50)
     assert availability(service, now).down_seconds == round((now - ago(1)).total_seconds())
+
+
+def test_an_outage_lasts_until_the_service_is_seen_up():
+    states = {100: "healthy", 80: "failed", 75: "unknown", 70: "not_serving", 60: "healthy", 10: "failed"}
+    pauses = [(ago(82), ago(80)), (ago(40), ago(39))]
+    measured = measure([(ago(minutes), state) for minutes, state in states.items()], ago(200), NOW, pauses)
+    assert (measured.outages, measured.recoveries) == (3, ((2 + 5 + 10) * 60, 60))

@@ -4,6 +4,7 @@ import type { ReactElement } from 'react'
 import type { PreflightResult } from '../../../api/types'
 import { FindingItem } from '../../../components/finding'
 import { VerdictIcon } from '../../../components/icon'
+import { PriceNote } from '../../../components/price'
 import { Skeleton } from '../../../components/states'
 import { count, requestsText } from '../../../lib/format'
 import { valuesRefusal } from '../../../lib/preflight'
@@ -91,6 +92,11 @@ export function CheckCard(props: CheckCardProps): ReactElement {
           <p className="small dim check-sum">
             Requests {[requestsText(takes), count(takes.pods, 'pod')].filter(Boolean).join(', ')}.
           </p>
+        )}
+        {checked?.price && (
+          <div className={`check-sum${checking ? ' stale' : ''}`}>
+            <PriceNote price={checked.price} />
+          </div>
         )}
       </div>
     </section>

@@ -1,24 +1,19 @@
 /** Plans side by side, as a native radio group. */
 import type { ReactElement } from 'react'
-import type { Package, Plan, Price } from '../../../api/types'
+import type { Package } from '../../../api/types'
+import { PlanPrice } from '../../../components/price'
 import { amounts } from '../../../lib/format'
 import { CAN_GROW, canAlwaysGrow, planSummary } from '../../../lib/plans'
-import { money, monthly, priceOf } from '../../../lib/prices'
-
-function Cost({ price, plan }: { price: Price | undefined; plan: Plan }): ReactElement | null {
-  if (!price) return null
-  return <p className="num">About {money(monthly(price, plan.requests), price.currency)} a month</p>
-}
 
 export function PlanBlock({
   item,
   chosen,
-  prices,
+  without,
   isSize,
   onPlan,
 }: {
   item: Package
-  prices: Price[]
+  without: string[]
   /** For an app, whose plans are only sizes and need no table. */
   isSize: boolean
   chosen: string
@@ -50,7 +45,7 @@ export function PlanBlock({
                 <dd className="num">{amounts(plan.requests).disk}</dd>
               </dl>
             )}
-            <Cost price={priceOf(prices, plan.name, Date.now())} plan={plan} />
+            <PlanPrice item={item} plan={plan.name} without={without} />
           </label>
         ))}
       </div>

@@ -15,14 +15,14 @@ export function Trends({
   trends: ProviderTrends
 }): ReactElement {
   const installs = installsByWeek(adoption)
-  const link = (page: 'installs' | 'usage' | 'support', label: string) => (
+  const link = (page: 'customers' | 'usage' | 'support', label: string) => (
     <Link to={`/p/$provider/${page}`} params={{ provider }}>
       {label}
     </Link>
   )
   return (
     <div className="trends">
-      <Trend title={link('installs', 'Installs')} points={installs}>
+      <Trend title={link('customers', 'Installs')} points={installs}>
         {changeText(installs)}
       </Trend>
       <Trend title={link('usage', 'Usage')} points={weeks.map(({ at, hours }) => ({ at, value: hours }))} unit="hours">

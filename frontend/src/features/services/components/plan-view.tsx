@@ -1,9 +1,11 @@
 /** What a change would do: errors with remedies, or the affected objects, worst first. */
+
 import type { ReactElement } from 'react'
 import type { PlanResult } from '../../../api/types'
 import { FieldChanges } from '../../../components/changed-meanwhile'
 import { Diff } from '../../../components/diff'
 import { Icon, VerdictIcon } from '../../../components/icon'
+import { PriceNote } from '../../../components/price'
 import { type PlanRow, summarizePlan } from '../rules/plan-summary'
 
 const severities = { none: null, restart: 'degraded', data: 'failed' } as const
@@ -37,6 +39,7 @@ export function PlanView({ plan }: { plan: PlanResult }): ReactElement {
       <div role="status">
         <h3>{summary.headline}</h3>
       </div>
+      <PriceNote price={plan.price} />
       {asked.length > 0 && (
         <div>
           <p>

@@ -1,13 +1,16 @@
 /** The number of replicas, the plan, the size of the volumes, and the policies that change them. */
+
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, type ReactElement, useState } from 'react'
 import type { Plan, ServiceValues } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { Field } from '../../../components/field'
+import { PriceNote } from '../../../components/price'
 import { QueryView, Skeleton } from '../../../components/states'
 import { amountInUnit, toQuantity } from '../../../lib/form/quantity'
 import { setPath } from '../../../lib/form/values'
 import { packageQuery, referenceOf } from '../../../lib/packages'
+import { estimateQuery } from '../../../lib/prices'
 import { serviceValuesQuery } from '../../../lib/service-values'
 import { useMayChange } from '../../../lib/session'
 import { diskForm } from '../automation/disk-form'
@@ -113,6 +116,7 @@ export function PlanPage(): ReactElement {
   const { service, org } = useService()
   const values = useQuery(serviceValuesQuery(service.id))
   const offered = useQuery(packageQuery(referenceOf(service.package)))
+  const estimate = useQuery(estimateQuery('service', service.id))
   const volumes = values.data?.volumes ?? []
   return (
     <>
@@ -123,6 +127,7 @@ export function PlanPage(): ReactElement {
           <span className="small dim">{costSentence(service.costs) || sizeSummary(service)}</span>
         </header>
         <div className="pad stack">
+          <PriceNote price={estimate.data?.price} label="Price at its present size" />
           <QueryView query={values} what="the plan" skeleton={<Skeleton height="13rem" />}>
             {(now) => (
               <QueryView

@@ -1,4 +1,5 @@
 /** Change a stack: another plan for all its services, or other replica counts for some. */
+
 import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import type { Stack } from '../../../api/types'
@@ -12,6 +13,7 @@ import { packageQuery, referenceOf } from '../../../lib/packages'
 import { choices } from '../../../lib/scaling'
 import { useChangeStack } from '../api/change-stack'
 import { scalable, stackChange } from '../rules/change'
+import { ChangePrice } from './change-price'
 
 export function ChangeDialog({
   stack,
@@ -117,6 +119,7 @@ export function ChangeDialog({
           ))}
         </fieldset>
       )}
+      {opened && <ChangePrice stack={stack} change={request} />}
       {change.error ? (
         <ChangeProblem
           problem={change.error}

@@ -72,6 +72,10 @@ export function PriceDialog({
           help="In your time zone; immediately if empty. Past usage keeps its price."
           errors={fields.since}
         />
+        <p className="small dim">
+          A cut applies to every service. A rise, a first price or another currency reaches existing services 30 days
+          from now at the earliest, and their organizations get an alert.
+        </p>
         {problem && Object.keys(fields).length === 0 && <ProblemPanel problem={problem} alert />}
         <div className="row end">
           <Button onClick={onClose}>Cancel</Button>

@@ -34,7 +34,7 @@ function Prices({ provider, name }: { provider: string; name: string }): ReactEl
         isEmpty={(prices) => prices.length === 0}
         empty={
           <Empty title={`${name} has no price`}>
-            Its usage is still recorded. A price applies from when you set it.
+            Its usage is still recorded. New services pay a price at once, and existing ones after 30 days.
           </Empty>
         }
       >
@@ -57,7 +57,16 @@ function Prices({ provider, name }: { provider: string; name: string }): ReactEl
                     <td data-l="Since">
                       <Moment at={price.since} />
                     </td>
-                    <td data-l="State">{stage}</td>
+                    <td data-l="State">
+                      <div>
+                        {stage}
+                        {stage !== 'ended' && price.notice_until && Date.parse(price.notice_until) > now && (
+                          <div className="small dim">
+                            If it is a rise, existing services pay it from <Moment at={price.notice_until} />
+                          </div>
+                        )}
+                      </div>
+                    </td>
                     <td>
                       {stage === 'upcoming' && (
                         <OwnersOnly>

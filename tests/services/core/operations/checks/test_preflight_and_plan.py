@@ -353,3 +353,11 @@ def test_values_too_large_for_a_helm_release_fail_preflight(world):
     answer = finish(asked).result["clusters"][0]
     assert answer["verdict"] == "no"
     assert "preflight.release_too_large" in [finding["code"] for finding in answer["findings"]]
+
+
+def test_a_plan_has_the_price_of_the_new_size(world):
+    service = world.installed(values={"replicas": 1, "size": "2Gi"})
+    factories.price(service.package, since=service.created_at, per_cpu_hour=0, per_memory_hour=0, per_storage_month=10)
+    change = {"values": {"replicas": 3, "size": "2Gi"}}
+    price = finish(service_requests.request_plan(service, world.owner, change)).result["price"]
+    assert price["monthly"] == [{"currency": "EUR", "amount": f"{730 + 3 * 2 * 10}.00"}]
