@@ -173,7 +173,8 @@ class DocumentResolver:
         if "version" in settings and "updates" in dict(policies):
             raise InvalidDocument.of_field("version", "The policy for updates chooses the version. Remove one of both.")
         check_labels(labels := settings.get("labels") or {})
-        return ServiceSpec(values, secrets, policies, labels, settings.get("deletionProtection", False))
+        is_protected = settings.get("deletionProtection", False)
+        return ServiceSpec(values, secrets, policies, labels, is_protected, is_managed=settings.get("managed"))
 
 
 def _check_not_moved(target: SetTarget, rows: Iterable[Installed]) -> None:

@@ -22,6 +22,7 @@ from services.policies.selectors import has_unapplied_edit
 from services.sets import errors
 from services.sets.actions.comparing import Changes, check_masks, compare, in_document
 from services.sets.actions.handovers import held_host
+from services.sets.actions.management import save_management
 from services.sets.rules.documents import errors_at
 from services.sets.rules.targets import ALONE, PlannedTarget, SetTarget, change, path_in
 from services.sets.selectors import installed
@@ -46,7 +47,8 @@ class SetApplier:
         if row is None:
             row, operation = self._install(target)
             self.mark(row, target, is_created=True)
-            return PlannedTarget(target, "install", _contents(target, row)), operation
+            management, grant_notes = save_management(self.user, target, row)
+            return PlannedTarget(target, "install", _contents(target, row) + management, grant_notes), operation
         if (active := _active(row)) and "uninstall" in active.kind:
             raise operation_in_progress(active.kind, active.pk)
         adoption = self._adopt(target, row)
@@ -57,11 +59,12 @@ class SetApplier:
             one for member, one in services.items() if one.suspension and (member in bodies or one.has_deferred_change)
         ]
         notes += [f"{one.name} is suspended. Its change is applied once it is resumed." for one in waiting]
-        line = partial(PlannedTarget, target, changes=adoption + changes, notes=notes)
+        management, grant_notes = save_management(self.user, target, row)
+        line = partial(PlannedTarget, target, changes=adoption + changes + management, notes=notes + grant_notes)
         if changes:
             return line("change"), self._change(target, row, bodies)
         if not any(map(_is_unapplied, services.values())):
-            return line("adopt" if adoption else "none"), None
+            return line("change" if management else "adopt" if adoption else "none"), None
         if active:
             return line("wait"), active
         if isinstance(row, Stack):

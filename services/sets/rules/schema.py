@@ -42,6 +42,7 @@ _SETTINGS = {
     "policies": _list("Schedules, scaling, disk growth, updates, healing and upkeep.", _POLICY),
     "labels": _map("Labels in the portal.", {"type": "string"}),
     "deletionProtection": {"type": "boolean", "description": "Refuse every uninstall, also by pruning."},
+    "managed": {"type": "boolean", "description": "Let its provider manage it. Without this key, nothing changes."},
 }
 _INSTALL = {
     "name": _text("Its name. Another name, namespace or cluster means another service."),

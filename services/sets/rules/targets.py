@@ -28,6 +28,7 @@ class ServiceSpec:
     labels: dict[str, str]
     deletion_protection: bool
     plan: str = ""  # a member's own, in place of that which the stack's plan gives it
+    is_managed: bool | None = None  # by its provider; None leaves that as it is
 
 
 @dataclass

@@ -13,6 +13,7 @@ from services.core.rules.network.binding_names import qualified
 from services.core.rules.values import logins
 from services.core.rules.values.edits import patched
 from services.core.selectors import bindings
+from services.core.selectors.grants import grant_of
 from services.sets.rules import references
 from services.sets.rules.schema import API_VERSION, APP_PACKAGE
 from services.sets.selectors import installed
@@ -28,7 +29,8 @@ def document_of(service: Service) -> dict[str, Any]:
     }  # fmt: skip
     if isinstance(row, Stack):
         return _given(document | _of_stack(row))
-    if hasattr(service, "update_choice") or any(one.kind == "updates" for one in installed.own_policies(service)):
+    has_update_policy = any(policy.kind == "updates" for policy in installed.own_policies(service))
+    if has_update_policy or hasattr(service, "update_choice") or grant_of(service):
         del document["version"]
     return _given(document | _settings(service, {}) | {"hookSeconds": service.hook_seconds})
 
@@ -60,7 +62,7 @@ def _settings(service: Service, base: Mapping[str, Any]) -> dict[str, Any]:
         if row.spec != installed.default_spec(row)
     ]
     settings = {"labels": service.labels, "bindings": bound, "values": values, "policies": policies}
-    return _given(settings | {"deletionProtection": service.deletion_protection})
+    return _given(settings | {"deletionProtection": service.deletion_protection, "managed": bool(grant_of(service))})
 
 
 def _own_values(service: Service) -> dict[str, Any]:
