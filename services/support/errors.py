@@ -110,7 +110,7 @@ def node_unconfirmed() -> ActionNotAllowed:
 
 def customer_is_busy(kind: str) -> ActionNotAllowed:
     """Return the error for an action during an operation of the customer."""
-    return ActionNotAllowed(f"An operation of the customer ({kind}) has not finished. Try again after it.")
+    return ActionNotAllowed(f"An operation of the customer ({kind}) has not finished. Retry after it.")
 
 
 @contextmanager

@@ -384,6 +384,54 @@ def watch_ended(title: str, operation_id: str, exit_code: int) -> CliError:
     return CliError(title, f"The operation continues. Watch it: anywhere operations watch {operation_id}", exit_code)
 
 
+# managed services
+
+
+def management_not_offered(subject: str, provider: str) -> CliError:
+    """Return the error for a package or a service that its provider does not offer to manage."""
+    title, detail = "Its provider does not manage this package", f"{provider} does not offer to manage {subject}."
+    return of_problem(409, {"code": "management.not_offered", "title": title, "detail": detail})
+
+
+def not_managed(service: str, place: str) -> CliError:
+    """Return the error for limits of a service without a grant."""
+    detail = f"See what it offers: anywhere services management show {service}{place}"
+    return CliError(f"{service} is not managed by its provider", detail, REFUSED)
+
+
+def own_provider_needed(names: Sequence[str]) -> CliError:
+    """Return the error for a missing --provider when the organization has not exactly one."""
+    if names:
+        return CliError("Choose a provider", f"Add --provider with one of: {', '.join(names)}.", USAGE)
+    return CliError("You have no provider", "Create one: anywhere providers create NAME", NOT_FOUND)
+
+
+def customer_needed(name: str) -> CliError:
+    """Return the error for a managed service that is named without its customer."""
+    return CliError("Name the customer and the service", f"{name}: write CUSTOMER/NAME, or the id in the list.", USAGE)
+
+
+def invalid_target(text: str) -> CliError:
+    """Return the error for an availability target that is no percentage."""
+    return CliError("Invalid availability target", f"{text}: write it as 99.5, or as large=99.9 for one plan.", USAGE)
+
+
+def action_not_awaited(title: str, command: str, exit_code: int) -> CliError:
+    """Return the error for a command that stops waiting for a provider's action."""
+    return CliError(title, f"Your request is not cancelled. Follow it: {command}", exit_code)
+
+
+def action_not_approved() -> CliError:
+    """Return the error for an action that no longer waits for approval, and has not started."""
+    detail = "The customer has rejected it, or it has expired or become outdated."
+    return CliError("The action was not carried out", detail, REFUSED)
+
+
+def management_ended() -> CliError:
+    """Return the error for a grant that ends while its provider waits for an action."""
+    return CliError("You no longer manage this service", "Only its customer can see how the action has ended.")
+
+
 # charts
 
 

@@ -12,6 +12,7 @@ from typing import Annotated, Any
 import typer
 
 from anywhere.cli.lib import errors, output, terminal
+from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.completion import Namespace, ServiceName
 from anywhere.cli.lib.errors import DONE, INTERRUPTED, CliError
 from anywhere.cli.lib.session import connected
@@ -68,6 +69,15 @@ def logs(
     if problem is not None:
         raise errors.of_problem(int(problem.get("status", 500)), problem)
     return DONE
+
+
+def print_log_page(client: Client, address: str, *, previous: bool) -> None:
+    """Print the one page of lines that a provider gets, and why a container has none."""
+    page = client.get(address, previous="true" if previous else "")
+    _print_remarks(_remarks(page["containers"], follow=False), set())
+    if previous and not any(container["has_previous"] for container in page["containers"]):
+        output.err.print("No container was restarted.")
+    _print(page["lines"])
 
 
 def _check_names(containers: list[dict[str, Any]], pods: list[str], names: list[str], *, waits: bool) -> None:

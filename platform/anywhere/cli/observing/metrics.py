@@ -30,12 +30,14 @@ class Range(StrEnum):
     MONTH = "30d"
 
 
+Panels = Annotated[list[str] | None, typer.Option(help="Show this panel over time, such as cpu. May be repeated.")]
+Span = Annotated[Range, typer.Option("--range", help="How much time the panels cover.")]
+
+
 def metrics(
     name: ServiceName,
-    panel: Annotated[
-        list[str] | None, typer.Option(help="Show this panel over time, such as cpu. May be repeated.")
-    ] = None,
-    range_: Annotated[Range, typer.Option("--range", help="How much time the panels cover.")] = Range.HOUR,
+    panel: Panels = None,
+    range_: Span = Range.HOUR,
     cluster: Cluster = "",
     namespace: Namespace = "",
 ) -> int:
@@ -43,25 +45,32 @@ def metrics(
     client = connected()
     service = client.service(name, cluster, namespace)
     answer = client.get(f"services/{service['id']}/metrics/", range=range_.value, panel=panel or [])
-    if panel and answer["state"] in ("ready", "simulated"):
-        _refuse_unknown(panel, answer, lambda: client.get(f"services/{service['id']}/metrics/"))
+    refuse_unknown_panels(panel, answer, lambda: client.get(f"services/{service['id']}/metrics/"))
+    code = print_metrics(answer, range_ if panel else None, f"anywhere metrics {name}{output.here()}")
+    if not output.options.json and (hint := answer.get("hint")):
+        _print_hint(hint, name, cluster, namespace)
+    return code
+
+
+def print_metrics(answer: dict[str, Any], span: Range | None, command: str) -> int:
+    """Print the panels over `span`, or without one the current usage; return the exit code."""
     if output.options.json:
         output.document(answer)
         return DONE
     if answer["detail"]:
         output.err.print(Text(answer["detail"]), soft_wrap=True)
-    if hint := answer.get("hint"):
-        _print_hint(hint, name, cluster, namespace)
-    if not panel:
-        _print_now(name, answer)
+    if span is None:
+        _print_now(command, answer)
         return DONE
     for one in answer["panels"]:
-        _print_panel(one, range_.value)
+        _print_panel(one, span.value)
     return DONE if answer["panels"] or answer["state"] == "no_data" else FAILED
 
 
-def _refuse_unknown(panel: list[str], answer: dict[str, Any], read_all: Callable[[], Any]) -> None:
+def refuse_unknown_panels(panel: list[str] | None, answer: dict[str, Any], read_all: Callable[[], Any]) -> None:
     """Raise CliError, listing the available panels, when a requested panel does not exist."""
+    if not panel or answer["state"] not in ("ready", "simulated"):
+        return
     found = {one["id"] for one in answer["panels"]}
     if missing := [one for one in panel if one not in found]:
         known = ", ".join(one["id"] for one in read_all()["panels"]) or "none"
@@ -76,7 +85,7 @@ def _print_hint(hint: dict[str, str], name: str, cluster: str, namespace: str) -
         output.err.print(Text(f"To switch on: {command}"), soft_wrap=True)
 
 
-def _print_now(name: str, answer: dict[str, Any]) -> None:
+def _print_now(command: str, answer: dict[str, Any]) -> None:
     now = answer["now"]
     rows = [
         (title, *(format_measure(now[key][part], unit) for part in ("used", "requested", "limit")))
@@ -88,9 +97,7 @@ def _print_now(name: str, answer: dict[str, Any]) -> None:
     output.table(("WHAT", "USED", "REQUESTED", "LIMIT"), rows, "")
     if answer["panels"]:
         output.out.print(f"\nPanels: {', '.join(one['id'] for one in answer['panels'])}", soft_wrap=True)
-        output.out.print(
-            f"Show one: anywhere metrics {name}{output.here()} --panel {answer['panels'][0]['id']}", soft_wrap=True
-        )
+        output.out.print(f"Show one: {command} --panel {answer['panels'][0]['id']}", soft_wrap=True)
 
 
 def _volume_name(volume: dict[str, Any]) -> str:

@@ -5,11 +5,11 @@ from __future__ import annotations
 from typing import Annotated, Any
 
 import typer
-from rich.text import Text
 
 from anywhere.cli.lib import errors, output
 from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
+from anywhere.cli.lib.management import print_messages
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.times import local
 
@@ -39,9 +39,8 @@ def show(name: ServiceName, cluster: ClusterOfService = "", namespace: Namespace
     found = _latest(connected(), name, cluster, namespace)
     state = f"open until {local(found['expires_at'])}" if found["is_open"] else "ended"
     output.result(found, f"Request to {found['provider_name']}, {state}.")
-    for message in [] if output.options.json else found["messages"]:
-        output.out.print(Text(f"\n{local(message['at'])}  {message.get('by') or ''}", "bold"))
-        output.out.print(message["text"], soft_wrap=True)
+    if not output.options.json:
+        print_messages(found["messages"])
 
 
 @app.command("write")
