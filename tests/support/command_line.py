@@ -19,7 +19,9 @@ from tests.support.waiting import wait_for
 class CommandLine:
     """The `anywhere` command, signed in to one portal; `program` is an installed one, instead of this checkout's."""
 
-    def __init__(self, portal: Portal, folder: Path, program: Path | None = None) -> None:
+    def __init__(
+        self, portal: Portal, folder: Path, program: Path | None = None, email: str = EMAIL, password: str = PASSWORD
+    ) -> None:
         self.portal = portal
         self.is_installed = program is not None
         self.program = [program] if program else [sys.executable, "-m", "anywhere.cli"]
@@ -28,7 +30,7 @@ class CommandLine:
             "ANYWHERE_CONFIG": str(folder / "cli.json"),
             "PYTHONPATH": "" if program else f"{ROOT / 'platform'}:{ROOT}",
         }
-        self.run("login", "--server", portal.address, "--email", EMAIL, "--password-stdin", stdin=PASSWORD)
+        self.run("login", "--server", portal.address, "--email", email, "--password-stdin", stdin=password)
 
     def run(self, *arguments: str, stdin: str = "", code: int | None = 0, seconds: float = 240) -> str:
         """Return what the command printed to standard output; its exit code must be `code` (None: any)."""

@@ -127,18 +127,18 @@ class Portal:
         except httpx.TransportError:
             return False
 
-    def token(self) -> str:
-        """Return an API token of the administrator."""
-        login = {"email": EMAIL, "password": PASSWORD}
+    def token(self, email: str = EMAIL, password: str = PASSWORD) -> str:
+        """Return an API token, by default of the administrator."""
+        login = {"email": email, "password": password}
         answer = httpx.post(f"{self.address}/api/v1/auth/tokens/", json=login, timeout=PATIENCE)
         assert answer.status_code == 201, f"{answer.text}\n{self.output}"
         token: str = answer.json()["token"]
         return token
 
-    def client(self) -> httpx.Client:
-        """Return an HTTP client that is signed in as the administrator."""
+    def client(self, email: str = EMAIL, password: str = PASSWORD) -> httpx.Client:
+        """Return an HTTP client that is signed in, by default as the administrator."""
         return httpx.Client(
-            base_url=self.address, headers={"Authorization": f"Bearer {self.token()}"}, timeout=PATIENCE
+            base_url=self.address, headers={"Authorization": f"Bearer {self.token(email, password)}"}, timeout=PATIENCE
         )
 
 
