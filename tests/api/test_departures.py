@@ -223,6 +223,7 @@ COLUMNS: dict[str, Any] = {
     "previews.PreviewSettings.requested_by": "previews stop unless the person may still change every environment",
     "services.Revision.requested_by": RECORD,
     "signon.IdentityProvider.break_glass": "the last such administrator cannot be disabled",
+    "signon.SignUpLink.invited_by": "the link ends with the role of administrator; see test_sign_up.py",
     "signon.LinkedIdentity.user": OWN,
     "support.SupportRequest.created_by": support_access,
     "services.ManagementGrant.granted_by": "the grant is the organization's: on-call must not end unnoticed",
