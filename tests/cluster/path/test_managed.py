@@ -81,7 +81,7 @@ class Customer:
         joined = run(page.evaluate("navigator.clipboard.readText()"), kubeconfig, folder)
         assert joined.returncode == 0, joined.stderr
         page.get_by_role("checkbox", name="Managed by Anywhere").check(timeout=2 * MINUTE)
-        page.get_by_label("Name", exact=True).fill(self.name)
+        page.get_by_label("Service name").fill(self.name)
         page.get_by_role("button", name="Install", exact=True).click(timeout=MINUTE)
         page.wait_for_url("**/operations/**")
         self.aw = CommandLine(portal, folder, email=email, password=CUSTOMER_PASSWORD)
