@@ -231,6 +231,6 @@ async def test_the_provider_reads_masked_logs_and_metrics(service, install, caps
         assert "Memory" in command("providers managed metrics acme/web")
         panels = command.json("providers managed metrics acme/web --panel cpu --range 6h")["panels"]
         assert [panel["id"] for panel in panels] == ["cpu"]
-        assert "LAST 6h" in command("providers managed metrics acme/web --panel cpu --range 6h")
+        assert "CPU" in command("providers managed metrics acme/web --panel cpu").splitlines()
 
     await sync_to_async(read)()
