@@ -73,7 +73,7 @@ SECTIONS = {
         "operations": ("observing.operations.app", "List, watch and cancel operations."),
         "audit": ("people.audit.audit", "Show the audit trail of the organization, newest first."),
         "usage": ("services.usage.usage", "Show the usage of a month and what it costs."),
-        "statement": ("services.statements.statement", "Show a month's costs and availability with a provider."),
+        "statement": ("catalog.statements.statement", "Show a month's costs and availability with a provider."),
     },
     "Clusters": {
         "clusters": ("clusters.clusters.app", "Connect and show clusters."),

@@ -6,9 +6,9 @@ from typing import Annotated
 
 import typer
 
+from anywhere.cli.catalog import statements
 from anywhere.cli.lib import output
 from anywhere.cli.lib.session import connected
-from anywhere.cli.services import statements
 
 Provider = Annotated[str, typer.Argument(help="The short name of the provider.")]
 

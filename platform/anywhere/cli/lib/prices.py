@@ -12,7 +12,18 @@ from anywhere.cli.lib import output
 from anywhere.cli.lib.client import Client, package_address
 from anywhere.cli.lib.errors import CliError
 
+AMOUNTS = {
+    "hours": "hours",
+    "cpu_hours": "CPU hours",
+    "memory_gib_hours": "GiB hours of memory",
+    "storage_gib_hours": "GiB hours of storage",
+}
 WAIT_SECONDS = 20  # for the dry run that finds the exact sizes
+
+
+def costs_text(line: dict[str, Any]) -> str:
+    """Return the costs of a line as "12.00 EUR + 3.00 USD"."""
+    return " + ".join(f"{cost['amount']} {cost['currency']}" for cost in line["costs"])
 
 
 def show(estimate: dict[str, Any] | None, label: str = "Price", *, is_result: bool = False) -> None:

@@ -2,20 +2,17 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from typing import Annotated
 
 import typer
 
 from anywhere.cli.lib import output
 from anywhere.cli.lib.client import package_address, reference_of
 from anywhere.cli.lib.completion import PackageName
+from anywhere.cli.lib.prices import AMOUNTS, costs_text
 from anywhere.cli.lib.session import connected
 
 prices_app = typer.Typer(no_args_is_help=True)
-AMOUNTS = {
-    "hours": "hours", "cpu_hours": "CPU hours", "memory_gib_hours": "GiB hours of memory",
-    "storage_gib_hours": "GiB hours of storage",
-}  # fmt: skip
 LINES_CUT = "Only the largest lines are shown. The total includes all lines, and --csv prints them all."
 
 
@@ -51,11 +48,6 @@ def usage(
         output.out.print(f"In {found['month']}: {total}. {costs_text(found['total']) or free}")
     if found["cut"]:
         output.out.print(LINES_CUT, soft_wrap=True)
-
-
-def costs_text(line: dict[str, Any]) -> str:
-    """Return the costs of a line as "12.00 EUR + 3.00 USD"."""
-    return " + ".join(f"{one['amount']} {one['currency']}" for one in line["costs"])
 
 
 def _address(package: str) -> str:

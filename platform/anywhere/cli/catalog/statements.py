@@ -10,8 +10,8 @@ import typer
 from rich.text import Text
 
 from anywhere.cli.lib import output
+from anywhere.cli.lib.prices import AMOUNTS, costs_text
 from anywhere.cli.lib.session import connected
-from anywhere.cli.services.usage import AMOUNTS, costs_text
 
 LEVEL = ("AVAILABILITY", "TARGET", "DOWNTIME", "OUTAGES", "TIME TO RECOVER")
 
