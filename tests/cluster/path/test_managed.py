@@ -155,7 +155,7 @@ def resolve(provider: Seat, customer: Customer) -> None:
     needs.get_by_text("Recovered").wait_for(timeout=2 * MINUTE)
     needs.get_by_role("button", name="Resolve").click()
     submit_dialog(provider.page, "Resolve", "Message", "We have restored its command.")
-    customer.page.goto(f"/o/{customer.organization}/services/{customer.id}")
+    customer.page.goto(f"{provider.address}/o/{customer.organization}/services/{customer.id}")
     notice = customer.page.get_by_role("region", name="Incident:")
     expect(notice).to_contain_text(re.compile("Resolved.*We have restored its command"), timeout=MINUTE)
 
