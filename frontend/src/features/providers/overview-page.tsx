@@ -146,7 +146,9 @@ export function OverviewPage(): ReactElement {
   const rollouts = useQuery(rolloutsQuery(provider))
   const trends = useQuery(trendsQuery(provider))
   const sources = [incidents, managed, adoption, trends, rollouts]
-  const listed = listedServices(managed.data ?? [], incidents.data ?? [])
+  // As with alerts, only the provider's own practice clusters count.
+  const services = managed.data?.filter((service) => !service.is_simulated || service.organization === org) ?? []
+  const listed = listedServices(services, incidents.data ?? [])
   const failed = sources.find(({ error }) => error)
   const unfinished = rollouts.data?.filter(({ state }) => state === 'running' || state === 'paused')
   return (
@@ -156,7 +158,7 @@ export function OverviewPage(): ReactElement {
         <NeedsCard
           provider={provider}
           incidents={incidents.data ?? []}
-          waiting={managed.data?.filter((service) => service.is_on_customer_side && !service.is_simulated) ?? []}
+          waiting={services.filter((service) => service.is_on_customer_side)}
           needs={
             managed.isPending ? [] : needsOf(query.data ?? [], trends.data?.unanswered_support_requests ?? 0, listed)
           }

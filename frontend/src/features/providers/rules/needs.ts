@@ -16,7 +16,7 @@ export function listedServices(services: ManagedService[], incidents: Incident[]
         name === service.package && version === service.version && failing_services > 0,
     )
   return services
-    .filter(({ verdict, is_simulated }) => !is_simulated && (verdict === 'failed' || verdict === 'degraded'))
+    .filter(({ verdict }) => verdict === 'failed' || verdict === 'degraded')
     .filter((service) => service.is_on_customer_side || hasIncident(service))
 }
 

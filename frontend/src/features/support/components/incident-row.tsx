@@ -75,7 +75,7 @@ export function IncidentRow({
         <b>{titleOf(incident)}</b>
         <IncidentStory incident={incident} />
         <details open={isUnfolded} onToggle={(event) => setUnfolded(event.currentTarget.open)}>
-          <summary>
+          <summary style={{ marginBlock: 'var(--aw-2)' }}>
             <Icon name="right" className="chev" />
             {count(incident.services, 'service')} of {count(incident.customers, 'customer')}
             {incident.failing_services > 0 && `, ${incident.failing_services} still affected`}
