@@ -80,7 +80,7 @@ function SettingsCard({ settings }: { settings: Settings }): ReactElement {
             />
           )}
         </div>
-        <label>
+        <label className="row tight">
           <input type="checkbox" checked={isPublic} onChange={() => setPublic(!isPublic)} /> Show public packages, with
           plans and prices, without signing in
         </label>

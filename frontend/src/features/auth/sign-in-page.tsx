@@ -66,11 +66,15 @@ function Steps({ steps, next }: { steps: Output<'get', '/auth/sign-in/'>; next: 
         </Button>
       )}
       {!isUnderWay && visitors?.is_open && (
-        <Link to="/sign-up" search={{ next }}>
+        <Link className="btn quiet wide" to="/sign-up" search={{ next }}>
           Create an account
         </Link>
       )}
-      {!isUnderWay && visitors?.is_catalog_public && <Link to="/catalogue">Browse the catalogue</Link>}
+      {!isUnderWay && visitors?.is_catalog_public && (
+        <Link className="btn quiet wide" to="/catalogue">
+          Browse the catalogue
+        </Link>
+      )}
       {!isUnderWay && !provider && !visitors?.is_open && <p className="small faint">{authTexts.firstAccount}</p>}
     </>
   )

@@ -27,7 +27,7 @@ function Frame({ title, children }: { title: string; children: ReactNode }): Rea
   return (
     <main className="public-catalogue stack" id="main">
       <div className="row">
-        <Link className="logo sign-in-logo grow" to="/catalogue">
+        <Link className="logo sign-in-logo" to="/catalogue">
           <Logo />
           Anywhere
         </Link>

@@ -56,7 +56,7 @@ function AskForLink(): ReactElement {
           )
         }
       </QueryView>
-      <Link to="/sign-in" search={{ next }} className="small">
+      <Link to="/sign-in" search={{ next }} className="btn quiet wide">
         Sign in with an existing account
       </Link>
     </LinkCard>
