@@ -10789,6 +10789,40 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/providers/{slug}/incidents/{id}/:
+    get:
+      operationId: incidents_show
+      description: Return the incident with its newest updates.
+      parameters:
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      - in: path
+        name: slug
+        schema:
+          type: string
+        required: true
+      tags:
+      - support
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Incident'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/providers/{slug}/incidents/{id}/services/:
     get:
       operationId: incidents_services
@@ -10850,6 +10884,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body replays the first response, for
           24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: id
         schema:
@@ -11226,6 +11266,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body replays the first response, for
           24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: grant
         schema:
@@ -11276,6 +11322,12 @@ paths:
           pattern: ^[ -~]+$
         description: The same key with the same body replays the first response, for
           24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
       - in: path
         name: grant
         schema:

@@ -608,6 +608,11 @@ def management_not_offered(package: str, provider: str) -> ManagementNotOffered:
     return ManagementNotOffered(f"{provider} does not offer to manage {package}. You can run it yourself.")
 
 
+def management_ended_by_provider(service: str, provider: str) -> ManagementNotOffered:
+    """Return the error for a new grant after the provider has ended one."""
+    return ManagementNotOffered(f"{provider} has stopped managing {service}. Ask it to renew its offer.")
+
+
 class BeyondLimits(ConflictFault):
     """A provider's change would resize the service further than its customer allows."""
 

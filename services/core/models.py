@@ -321,6 +321,7 @@ class ManagementOffer(Row):
 
     package = models.OneToOneField(Package, on_delete=models.CASCADE, related_name="management_offer")
     availability_targets = models.JSONField(default=dict, blank=True)  # {plan or OTHER_PLANS: percent}
+    saved_at = models.DateTimeField(auto_now=True)
 
     def __str__(self) -> str:
         return str(self.package_id)

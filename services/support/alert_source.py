@@ -55,7 +55,6 @@ def _of_message(message: SupportMessage, is_first: bool) -> Observation:
             request.organization_id,
             key,
             since=message.created_at,
-            severity="info",
             code="support.answered",
             title=f"{request.provider.name} has written about {service.name}",
             next="Read the message in the service's Settings, under Support.",

@@ -92,7 +92,7 @@ def nothing_to_roll_back() -> ActionNotAllowed:
 
 
 def backups_off() -> ActionNotAllowed:
-    """Return the error for a backup of a service that has never had backups."""
+    """Return the error for a backup of a service whose backups are off."""
     return ActionNotAllowed("The customer has not turned on backups for this service.")
 
 

@@ -236,6 +236,7 @@ CASES: dict[tuple[str, str], str] = {
     ("providers/<slug:provider>/managed/<uuid:grant>/actions/", "post"): OPERATE,
     ("providers/<slug:provider>/managed/<uuid:grant>/end/", "post"): OWN,
     ("providers/<slug:provider>/incidents/", "get"): VIEW,
+    ("providers/<slug:provider>/incidents/<uuid:incident>/", "get"): VIEW,
     ("providers/<slug:provider>/incidents/<uuid:incident>/services/", "get"): VIEW,
     ("providers/<slug:provider>/incidents/<uuid:incident>/updates/", "post"): OPERATE,
     ("providers/<slug:provider>/trends/", "get"): VIEW,

@@ -3308,6 +3308,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/providers/{slug}/incidents/{id}/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the incident with its newest updates. */
+        get: operations["incidents_show"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/providers/{slug}/incidents/{id}/services/": {
         parameters: {
             query?: never;
@@ -22377,6 +22394,37 @@ export interface operations {
             };
         };
     };
+    incidents_show: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                slug: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Incident"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     incidents_services: {
         parameters: {
             query?: {
@@ -22419,6 +22467,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
             };
             path: {
                 id: string;
@@ -22734,6 +22784,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
             };
             path: {
                 grant: string;
@@ -22772,6 +22824,8 @@ export interface operations {
             header?: {
                 /** @description The same key with the same body replays the first response, for 24 hours. */
                 "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
             };
             path: {
                 grant: string;

@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from django.db.models import OuterRef, Subquery
+from django.db.models import OuterRef, Q, Subquery
 
 from anywhere.alerts.observations import Known, Observation, Subject, source
 from anywhere.clusters.observations import cluster_key
@@ -38,7 +38,10 @@ def services(known: Known, now: datetime) -> Iterator[Observation]:
     """Yield observations of failing services, recovered services with an alert, and those on unreachable clusters."""
     present = Service.objects.filter(state=ServiceState.PRESENT)
     provider = Subquery(ManagementGrant.objects.filter(service=OuterRef("pk"), ended_at=None).values("provider__name"))
-    bad = list(present.filter(verdict__in=BAD).exclude(health_code=NOT_INSTALLED).values(*COLUMNS, provider=provider))
+    failing = present.filter(verdict__in=BAD).annotate(provider=provider)
+    # Whoever installs sees that fail, but a provider that manages the service would not.
+    failing = failing.filter(~Q(health_code=NOT_INSTALLED) | Q(provider__isnull=False))
+    bad = [_with_cause(row) for row in failing.values(*COLUMNS, "provider", "operation__error__code")]
     away = present.filter(cluster__reachable=False, cluster__state="registered")
     about = ("id", "name", "namespace", "organization_id", "cluster_id", "package__name", "labels")
     for row in away.values(*about, provider=provider):
@@ -56,6 +59,12 @@ def services(known: Known, now: datetime) -> Iterator[Observation]:
     causes = wider_causes(seen, now)
     yield from (_failing(row, causes[row["id"]]) for row in seen if row["id"] in causes)
     yield from _recovered(known, now)
+
+
+def _with_cause(row: Row) -> Row:
+    """Return the row, for a failed install with the code of its error."""
+    cause = row["health_code"] == NOT_INSTALLED and row["operation__error__code"]
+    return {**row, "health_code": cause} if cause else row
 
 
 def _key(service: UUID) -> str:

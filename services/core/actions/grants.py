@@ -15,7 +15,8 @@ from anywhere.accounts.models import User
 from anywhere.kubernetes.health.sentences import shorten
 from anywhere.lib.inheritance import Occasion
 from anywhere.operations import changes
-from anywhere.operations.models import Operation
+from anywhere.operations.actions import cancel
+from anywhere.operations.models import LEASED, Operation, State
 from services.core import errors
 from services.core.models import ManagementGrant, ManagementOffer, ProviderAction, Service, ServiceState, Stack
 from services.core.rules.providers import size_limits
@@ -34,23 +35,39 @@ def grant_management(service: Service, user: User | None, **limits: Any) -> Mana
     known = [plan["name"] for plan in service.version.plans]
     if unknown := [plan for plan in limits.get("plans", ()) if plan not in known]:
         raise errors.unknown_plan(service.version.version, unknown[0], known)
-    grant, action = grant_of(service), "service.limit_management"
-    if grant is None:
-        provider, action = service.package.provider, "service.grant_management"
-        if (offer := ManagementOffer.objects.filter(package=service.package_id).first()) is None:
-            raise errors.management_not_offered(service.package.title, provider.name)
-        grant = ManagementGrant(service=service, organization=service.organization, provider=provider, granted_by=user)
-        grant.availability_targets = offer.availability_targets
-    elif all(getattr(grant, name) == value for name, value in limits.items()):
-        return grant
+    existing = grant_of(service)
+    if existing and all(getattr(existing, name) == value for name, value in limits.items()):
+        return existing
+    grant = existing or _new_grant(service, user)
     for name, value in limits.items():
         setattr(grant, name, value)
     if grant.min_replicas and grant.max_replicas and grant.min_replicas > grant.max_replicas:
         raise errors.replica_limits_reversed(grant.min_replicas, grant.max_replicas)
     grant.save()
-    write_audit(service.organization, user, action, service, {"provider": grant.provider.slug, **limits})
+    write_audit(
+        service.organization,
+        user,
+        "service.limit_management" if existing else "service.grant_management",
+        service,
+        {"provider": grant.provider.slug, **limits},
+    )
     _announce(grant)
     return grant
+
+
+def _new_grant(service: Service, user: User | None) -> ManagementGrant:
+    provider = service.package.provider
+    if (offer := ManagementOffer.objects.filter(package=service.package_id).first()) is None:
+        raise errors.management_not_offered(service.package.title, provider.name)
+    if service.grants.filter(ended_at__gt=offer.saved_at).exclude(provider_reason="").exists():
+        raise errors.management_ended_by_provider(service.name, provider.name)
+    return ManagementGrant(
+        service=service,
+        organization=service.organization,
+        provider=provider,
+        granted_by=user,
+        availability_targets=offer.availability_targets,
+    )
 
 
 def grant_members(stack: Stack, user: User | None) -> None:
@@ -72,7 +89,27 @@ def end_management(service: Service, user: User | None, provider_reason: str = "
         grant.save(update_fields=["ended_at", "provider_reason"])
         detail = {"provider": grant.provider.slug} | ({"reason": provider_reason} if provider_reason else {})
         write_audit(service.organization, user, "service.end_management", service, detail)
+        _take_back_unapplied_change(grant)
         _announce(grant)
+
+
+def _take_back_unapplied_change(grant: ManagementGrant) -> None:
+    """Drop a provider's change that has not reached the cluster, or the customer's next change would apply it."""
+    service = Service.objects.get(pk=grant.service_id)
+    own = Operation.objects.filter(pk__in=grant.actions.filter(operation=service.operation_id).values("operation"))
+    operation = own.select_for_update().exclude(state__in=(*LEASED, State.SUCCEEDED)).first()
+    applied = service.revisions.order_by("-number").first()
+    if operation is None or applied is None or not operation.changes or operation.memory.get("checked"):
+        return
+    if operation.state == State.QUEUED:
+        cancel(operation)
+    service.version_id, service.plan, service.values = applied.version_id, applied.plan, applied.values
+    service.scaled, service.secrets, service.generation = applied.scaled, applied.secrets, service.generation + 1
+    if applied.status == "current":
+        service.applied_generation = service.generation
+    # Without signals, which would show approvals a change: ending a grant never waits.
+    columns = ("version_id", "plan", "values", "scaled", "secrets_blob", "generation", "applied_generation")
+    Service.objects.filter(pk=service.pk).update(**{column: getattr(service, column) for column in columns})
 
 
 def _lock(service: Service) -> str:
@@ -96,7 +133,8 @@ def check_sizes(grant: ManagementGrant, before: Service) -> None:
     """Raise BeyondLimits if this transaction has resized the service further than the grant allows."""
     after = Service.objects.select_related("version").get(pk=before.pk)
     limits = size_limits.SizeLimits(grant.min_replicas, grant.max_replicas, grant.max_volume_gib)
-    if refusal := size_limits.refusal(limits, before.version.definition, merged_values(before), merged_values(after)):
+    definitions = before.version.definition, after.version.definition
+    if refusal := size_limits.refusal(limits, definitions, merged_values(before), merged_values(after)):
         raise errors.BeyondLimits(refusal)
 
 

@@ -72,6 +72,7 @@ class Migration(migrations.Migration):
                     models.DateTimeField(db_default=django.db.models.functions.datetime.Now(), editable=False),
                 ),
                 ("availability_targets", models.JSONField(blank=True, default=dict)),
+                ("saved_at", models.DateTimeField(auto_now=True)),
                 (
                     "package",
                     models.OneToOneField(

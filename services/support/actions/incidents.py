@@ -8,7 +8,8 @@ from typing import Any
 from uuid import UUID
 
 from django.db import transaction
-from django.db.models import Exists, F, OuterRef, Q
+from django.db.models import Exists, F, OuterRef, Q, Subquery
+from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from anywhere.accounts.actions import write_audit
@@ -32,34 +33,46 @@ AlertRow = Mapping[str, Any]
 def follow_alerts(now: datetime) -> None:
     """Make the incidents agree with the customers' open alerts. It runs under the lock of the alerts' evaluation."""
     alerts = _alerts_for_providers()
-    members = list(IncidentAlert.objects.filter(ended_at=None))
+    members = list(IncidentAlert.objects.filter(ended_at=None).select_related("incident"))
     ended = [member for member in members if (member.alert, member.grant_id) not in alerts]
-    IncidentAlert.objects.filter(pk__in=[member.pk for member in ended]).update(ended_at=now)
+    recovery = Subquery(Alert.objects.filter(pk=OuterRef("alert")).values("resolved_at"))
+    IncidentAlert.objects.filter(pk__in=[member.pk for member in ended]).update(ended_at=Coalesce(recovery, now))
     known = {(member.alert, member.grant_id): member for member in members}
     added = _add([alert for key, alert in alerts.items() if key not in known], now)
-    worse = [
-        member
-        for key, member in known.items()
-        if key in alerts and Severity.rank(alerts[key]["severity"]) < Severity.rank(member.severity)
-    ]
+    worse = [member for key, member in known.items() if key in alerts and _is_worse(alerts[key], member)]
     for severity in (Severity.WARNING, Severity.CRITICAL):
         rows = [member for member in (*added, *worse) if alerts[member.alert, member.grant_id]["severity"] == severity]
         IncidentAlert.objects.filter(pk__in=[member.pk for member in rows]).update(severity=severity)
         incidents = Incident.objects.filter(pk__in={member.incident_id for member in rows})
-        incidents.update(resolved_at=None)
+        for incident in incidents.exclude(resolved_at=None):
+            _reopen(incident)
         incidents.exclude(severity=Severity.CRITICAL).update(severity=severity)
     if changed := {member.incident_id for member in (*ended, *added, *worse)}:
         is_failing = Exists(IncidentAlert.objects.filter(incident=OuterRef("pk"), ended_at=None))
         Incident.objects.filter(is_failing, pk__in=changed).update(recovered_at=None)
-        Incident.objects.filter(~is_failing, pk__in=changed).update(recovered_at=now)
+        last = IncidentAlert.objects.filter(incident=OuterRef("pk")).order_by("-ended_at").values("ended_at")[:1]
+        Incident.objects.filter(~is_failing, pk__in=changed).update(recovered_at=Subquery(last))
         _announce(changed, [member.grant_id for member in (*ended, *added, *worse)])
+
+
+def _reopen(incident: Incident) -> None:
+    """Take back the resolution and the acknowledgement. An alert that has not closed yet sends a reminder at once."""
+    Incident.objects.filter(pk=incident.pk).update(resolved_at=None, acknowledged_at=None)
+    alerts = Alert.objects.filter(organization=incident.provider.organization_id, key=incident.alert_key)
+    alerts.filter(state=AlertState.OPEN).update(acknowledged_at=None, acknowledged_by=None, remind_at=F("started_at"))
+
+
+def _is_worse(alert: AlertRow, member: IncidentAlert) -> bool:
+    """Return whether an alert has become more severe, or a service is down again after its incident was resolved."""
+    is_relapse = member.incident.resolved_at and alert["is_failing"] and alert["severity"] == Severity.CRITICAL
+    return bool(is_relapse) or Severity.rank(alert["severity"]) < Severity.rank(member.severity)
 
 
 def _alerts_for_providers() -> dict[tuple[UUID, UUID], AlertRow]:
     """Return the open alerts that a provider can do something about, by (alert, grant)."""
     managed = grants.active().filter(IS_REAL_OR_OWN)
     rows = Alert.objects.filter(FOR_PROVIDER, state=AlertState.OPEN, service_id__in=managed.values("service"))
-    alerts: list[AlertRow] = list(rows.values("id", "service_id", "code", "severity", "started_at"))
+    alerts: list[AlertRow] = list(rows.values("id", "service_id", "code", "severity", "started_at", "is_failing"))
     facts = managed.filter(service__in=[alert["service_id"] for alert in alerts]).values(
         "service_id",
         "provider_id",

@@ -16,6 +16,7 @@ from django.utils import timezone
 from anywhere.accounts import access
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import AuditEntry, User
+from anywhere.operations.errors import operation_in_progress
 from anywhere.operations.models import ACTIVE, Operation
 from catalog.rules.values import put
 from services.backups import actions as backups
@@ -53,17 +54,29 @@ def _roll_back(grant: ManagementGrant, user: User, _: Arguments) -> Operation:
 
 
 def _update(grant: ManagementGrant, user: User, given: Arguments) -> Operation:
-    versions = managed.newer_versions(grant.service)
-    version = (versions.filter(version=given["version"]) if "version" in given else versions).first()
-    if version is None:
-        raise errors.not_among("version", list(versions.values_list("version", flat=True)[:10]))
+    released, early = managed.newer_versions(grant.service)
+    number = given.get("version") or next(iter(released), "")
+    if number not in released + early:
+        raise errors.not_among("version", (released + early)[:10])
+    version = grant.service.package.versions.get(version=number)
     return service_requests.request_change(grant.service, user, {"version": version})
 
 
-def _back_up(grant: ManagementGrant, user: User, _: Arguments) -> Operation:
-    if not BackupSchedule.objects.filter(service=grant.service).exists():  # a first backup would turn them on
+def _with_idle_backups(service: Service) -> Service:
+    """Return the service, unless a request would turn its backups on or take over from one that is under way."""
+    if not BackupSchedule.objects.filter(service=service, enabled=True).exists():
         raise errors.backups_off()
-    return backups.request_backup(grant.service, user)
+    if running := Operation.objects.filter(subject_type="backups", subject_id=service.pk, state__in=ACTIVE).first():
+        raise operation_in_progress(running.kind, running.pk)
+    return service
+
+
+def _back_up(grant: ManagementGrant, user: User, _: Arguments) -> Operation:
+    return backups.request_backup(_with_idle_backups(grant.service), user)
+
+
+def _test_restore(grant: ManagementGrant, user: User, _: Arguments) -> Operation:
+    return backups.request_drill(_with_idle_backups(grant.service), user)
 
 
 def _rebuild(grant: ManagementGrant, user: User, given: Arguments) -> Operation:
@@ -110,7 +123,7 @@ ACTIONS = {
     "rollback": ActionKind(_roll_back, needs="change"),
     "update": ActionKind(_update, "window", optional=("version",), needs="change"),
     "back_up": ActionKind(_back_up, "any time"),
-    "test_restore": ActionKind(lambda grant, user, _: backups.request_drill(grant.service, user), "any time"),
+    "test_restore": ActionKind(_test_restore, "any time"),
     "rebuild": ActionKind(_rebuild, "any time", optional=("pod",)),
     "procedure": ActionKind(_run_procedure, required=("procedure",)),
     "scale": ActionKind(_scale, required=("replicas",), optional=("component",)),

@@ -11,7 +11,6 @@ from anywhere.accounts.models import User
 from catalog.models import Package, PackageKind
 from services.core.errors import unknown_plan
 from services.core.models import ManagementOffer
-from services.core.selectors import grants
 from services.support import errors
 
 
@@ -30,8 +29,6 @@ def offer(package: Package, user: User, availability_targets: Mapping[str, float
         raise unknown_plan(package.newest, unknown[0], known)
     given = {} if availability_targets is None else {"availability_targets": dict(availability_targets)}
     ManagementOffer.objects.update_or_create(package=package, defaults=given)
-    if given:
-        grants.active().filter(service__package=package, availability_targets={}).update(**given)
     write_audit(package.provider.organization, user, "package.offer_management", package, given)
 
 

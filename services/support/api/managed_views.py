@@ -26,6 +26,7 @@ from services.support.api.views import PREVIOUS, read_logs
 from services.support.selectors import incidents, managed
 
 WORST_FIRST = ("severity", "id")
+SERVICE_PAGE = page_of(shapes.ManagedServiceOut)
 
 
 class ManagedServices(ApiView):
@@ -39,7 +40,7 @@ class ManagedServices(ApiView):
             OpenApiParameter("organization", str, description="Only those of this customer."),
             OpenApiParameter("name", str, description="Only those of this name."),
         ],
-        responses=page_of(shapes.ManagedServiceOut),
+        responses=SERVICE_PAGE,
     )
     def get(self, request: ApiRequest, slug: str) -> Response:
         """Return a page of services, worst health first."""
@@ -50,8 +51,6 @@ class ManagedServices(ApiView):
 
 class ManagedService(ApiView):
     """One service that a provider manages."""
-
-    has_etag = False
 
     @extend_schema(operation_id="managed_show", responses=shapes.ManagedServiceDetailOut)
     def get(self, request: ApiRequest, slug: str, grant: UUID) -> Response:
@@ -92,8 +91,6 @@ class ManagedMetrics(ApiView):
 class ManagedActions(ApiView):
     """What a provider does with a service. Approvals find the customer by the route's `grant`."""
 
-    has_etag = False
-
     @extend_schema(
         operation_id="managed_act", request=shapes.ProviderActionIn, responses={201: shapes.ProviderActionOut}
     )
@@ -112,8 +109,6 @@ class ManagedActions(ApiView):
 
 class ManagedEnd(ApiView):
     """A provider's way to stop managing a service."""
-
-    has_etag = False
 
     @extend_schema(operation_id="managed_end", request=shapes.ManagementReasonIn, responses={204: None})
     def post(self, request: ApiRequest, slug: str, grant: UUID) -> Response:
@@ -141,12 +136,21 @@ class Incidents(ApiView):
         )
 
 
+class OneIncident(ApiView):
+    """An incident, for its provider."""
+
+    @extend_schema(operation_id="incidents_show", responses=shapes.IncidentOut)
+    def get(self, request: ApiRequest, slug: str, id: UUID) -> Response:
+        """Return the incident with its newest updates."""
+        return self.show(shapes.IncidentOut, access.get_incident(request.user, slug, id))
+
+
 class IncidentServices(ApiView):
     """The services of an incident."""
 
     is_paged = True
 
-    @extend_schema(operation_id="incidents_services", responses=page_of(shapes.ManagedServiceOut))
+    @extend_schema(operation_id="incidents_services", responses=SERVICE_PAGE)
     def get(self, request: ApiRequest, slug: str, id: UUID) -> Response:
         """Return a page of those that you still manage, worst health first."""
         incident = access.get_incident(request.user, slug, id)
@@ -156,8 +160,6 @@ class IncidentServices(ApiView):
 
 class IncidentUpdates(ApiView):
     """What a provider says about an incident."""
-
-    has_etag = False
 
     @extend_schema(operation_id="incidents_update", request=shapes.IncidentUpdateIn, responses=shapes.IncidentOut)
     def post(self, request: ApiRequest, slug: str, id: UUID) -> Response:

@@ -21,6 +21,7 @@ urlpatterns = [
     path("providers/<slug:slug>/managed/<uuid:grant>/actions/", managed_views.ManagedActions.as_view()),
     path("providers/<slug:slug>/managed/<uuid:grant>/end/", managed_views.ManagedEnd.as_view()),
     path("providers/<slug:slug>/incidents/", managed_views.Incidents.as_view()),
+    path("providers/<slug:slug>/incidents/<uuid:id>/", managed_views.OneIncident.as_view()),
     path("providers/<slug:slug>/incidents/<uuid:id>/services/", managed_views.IncidentServices.as_view()),
     path("providers/<slug:slug>/incidents/<uuid:id>/updates/", managed_views.IncidentUpdates.as_view()),
 ]

@@ -11,6 +11,7 @@ from anywhere.kubernetes.health.verdicts import UNHEALTHY
 from anywhere.operations.models import State
 from catalog import references
 from catalog.models import Package, PackageKind, Provider, Version, VersionState
+from catalog.rules.versions import is_stable
 from services.core.models import ManagementGrant, ManagementOffer, ProviderAction, Revision, Service
 from services.core.selectors import grants, service_details
 from services.rollouts.selectors import maintenance_window
@@ -66,12 +67,17 @@ def recent_actions(grant: ManagementGrant) -> list[ProviderAction]:
     return list(rows.order_by("-created_at")[:MAX_ACTIONS])
 
 
-def newer_versions(service: Service) -> QuerySet[Version]:
-    """Return the listed versions to which the provider may update, newest first, up to the service's channel."""
+def newer_versions(service: Service) -> tuple[list[str], list[str]]:
+    """Return the listed versions up to the service's channel, newest first, in two groups.
+
+    The second has prereleases, and versions whose rollout has not reached the service: the provider has to name those.
+    """
     rows = Version.objects.filter(package=service.package_id, state=VersionState.LISTED)
     if service.channel:
         rows = rows.filter(Q(position__lte=service.channel.version.position) | Q(pk__in=[service.staged_id]))
-    return rows.filter(position__gt=service.version.position).order_by("-position")
+    newer = rows.filter(position__gt=service.version.position).order_by("-position").values_list("version", flat=True)
+    released = list(filter(is_stable, newer.filter(Q(is_staged=False) | Q(pk__in=[service.staged_id]))))
+    return released, list(newer.exclude(version__in=released))
 
 
 def safe_procedures(service: Service) -> list[dict[str, Any]]:
@@ -80,7 +86,7 @@ def safe_procedures(service: Service) -> list[dict[str, Any]]:
     return [procedure for procedure in declared if not procedure["danger"] and procedure["name"] != "restore"]
 
 
-def has_failed_change(service: Service) -> bool:
+def _has_failed_change(service: Service) -> bool:
     """Return whether the desired state differs from that of the last revision that worked."""
     working = _working_revisions(service).first()
     return working is not None and not _is_same(service, working)
@@ -94,10 +100,10 @@ def rollback_target(service: Service) -> Revision | None:
     """
     revisions = _working_revisions(service)[:MAX_ACTIONS]
     target = next((revision for revision in revisions if not _is_same(service, revision)), None)
-    if target is None or has_failed_change(service):
+    if target is None or _has_failed_change(service):
         return target
     is_update = target.version.position < service.version.position and _has_same_settings(service, target)
-    return target if is_update else None
+    return target if is_update and target.version.state != VersionState.WITHDRAWN else None
 
 
 def _working_revisions(service: Service) -> QuerySet[Revision]:
@@ -127,7 +133,7 @@ def choices(grant: ManagementGrant) -> dict[str, Any]:
     service = grant.service
     target = rollback_target(service)
     return {
-        "versions": list(newer_versions(service).values_list("version", flat=True)[:MAX_ACTIONS]),
+        "versions": [number for group in newer_versions(service) for number in group[:MAX_ACTIONS]],
         "rollback_version": target.version.version if target else None,
         "procedures": safe_procedures(service),
         "components": service_details.scaling(service),

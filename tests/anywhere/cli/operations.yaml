@@ -163,7 +163,7 @@ commands:
   providers customers: [customers_list]
   providers distrust: [providers_end_trust]
   providers incidents list: [incidents_list]
-  providers incidents show: [incidents_services]
+  providers incidents show: [incidents_show, incidents_services]
   providers incidents update: [incidents_update]
   providers jobs: [providers_jobs]
   providers list: [providers_list]

@@ -9,7 +9,7 @@ from anywhere.accounts.models import AuditEntry, Role
 from anywhere.clusters.models import Cluster
 from anywhere.operations.models import Operation
 from catalog.models import Version
-from services.backups.actions import set_storage
+from services.backups.actions import request_backup, set_storage
 from services.backups.models import BackupSchedule
 from services.core.actions import service_requests
 from services.core.models import ManagementGrant, Service
@@ -119,8 +119,12 @@ def test_it_backs_up_and_tests_a_restore_but_turns_no_backups_on(managed):
     observe_volume()
     set_storage(managed.world.organization, managed.world.owner, STORAGE, is_moved=False)
     BackupSchedule.objects.all().delete()
-    assert [managed.act("back_up"), managed.act("test_restore")] == [REFUSED, "backup.none"]
-    BackupSchedule.objects.create(service=managed.db, enabled=True, cron="0 3 * * *", saved_at=timezone.now())
+    BackupSchedule.objects.create(service=managed.db, enabled=False, cron="0 3 * * *", saved_at=timezone.now())
+    assert [managed.act("back_up"), managed.act("test_restore")] == [REFUSED, REFUSED]
+    BackupSchedule.objects.update(enabled=True)
+    request_backup(managed.db, None)
+    assert managed.act("back_up") == "operation.in_progress"
+    Operation.objects.update(state="succeeded")
     assert Operation.objects.get(pk=managed.request("back_up")["operation"]).kind == "back_up"
     Operation.objects.update(state="succeeded")
     repository = managed.db.backup_repositories.create(volume="data")
@@ -192,7 +196,42 @@ def test_an_install_is_managed_only_on_request_and_while_that_is_offered(managed
     assert not Service.objects.filter(name__startswith="late").exists()
 
 
-def test_a_service_keeps_the_target_that_it_first_got(managed):
-    for target in (99.9, 90):
-        assert managed.provider.post(managed.offer, {"availability_targets": {"small": target}}).status_code == 200
-    assert ManagementGrant.objects.get().availability_targets == {"small": 99.9}
+def test_a_service_keeps_the_target_that_its_customer_accepted(managed):
+    managed.provider.post(managed.offer, {"availability_targets": {"small": 99.9}})
+    managed.customer.delete(managed.settings)
+    managed.allow()
+    managed.provider.post(managed.offer, {"availability_targets": {"small": 90}})
+    assert ManagementGrant.objects.get(ended_at=None).availability_targets == {"small": 99.9}
+
+
+def test_the_queued_update_of_a_former_provider_is_not_applied_with_the_customers_next_change(managed):
+    managed.publish("1.1.0")
+    managed.request("update")
+    Cluster.objects.update(needs_approval=True)
+    assert managed.customer.delete(managed.settings).status_code == 204
+    assert (work(managed.world.change(managed.db, values={"note": "ours"})), version()) == ("succeeded", "1.0.0")
+    assert len({values["auth"]["password"] for values in managed.world.cell.applied}) == 1
+
+
+def test_a_prerelease_or_a_staged_version_is_installed_only_by_name(managed):
+    managed.publish("1.1.0")
+    managed.publish("1.2.0", is_staged=True)
+    managed.publish("2.0.0-rc.1")
+    assert (managed.act("update"), version()) == ("succeeded", "1.1.0")
+    assert (managed.act("update", version="1.2.0"), version()) == ("succeeded", "1.2.0")
+    Version.objects.filter(version="1.1.0").update(state="withdrawn")
+    assert managed.act("rollback") == REFUSED
+
+
+@pytest.mark.parametrize(("size", "result"), [("1Gi", "succeeded"), ("900Gi", BEYOND)])
+def test_a_volume_that_an_update_adds_is_limited_too(managed, size, result):
+    definition = managed.world.version.definition | {"volumes": [{"path": "more", "template": "more"}]}
+    managed.publish("1.1.0", definition=definition, values=managed.world.version.values | {"more": size})
+    assert managed.act("update") == result
+
+
+def test_a_service_that_the_provider_has_given_up_waits_for_a_new_offer(managed):
+    managed.provider.post(f"{managed.path}end/", {"reason": "Unpaid."})
+    assert managed.customer.post(managed.settings, {}).json()["code"] == "management.not_offered"
+    managed.provider.post(managed.offer, {})
+    assert managed.customer.post(managed.settings, {}).status_code == 200

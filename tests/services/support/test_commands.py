@@ -138,7 +138,7 @@ def test_the_provider_acts_and_the_customer_reads_its_reasons(database, pair, pr
 def test_actions_that_do_not_apply_are_refused(database, provider):
     for command, code in (
         ("back-up beta/db", "management.refused"),
-        ("test-restore beta/db", "backup."),
+        ("test-restore beta/db", "management.refused"),
         ("rebuild beta/db --pod db-0", "management.refused"),
         ("run beta/db restore", "management.refused"),
     ):

@@ -128,6 +128,27 @@ def test_a_resolved_warning_opens_again_when_the_service_fails(on_call):
     assert (on_call.heard(), on_call.incidents()[0]["severity"]) == (["opened", "resolved", "opened"], "critical")
 
 
+def test_a_relapse_right_after_the_resolution_reaches_the_provider(on_call):
+    on_call.observe(service := on_call.service())
+    on_call.wait()
+    on_call.observe(service, "healthy", "")
+    on_call.wait(1, seconds=10)
+    assert on_call.say("resolved") == "resolved"
+    on_call.observe(service)
+    on_call.wait(2, seconds=10)
+    assert (on_call.heard(), on_call.incidents()[0]["state"]) == (["opened", "reminder"], "open")
+
+
+@pytest.mark.parametrize(("cause", "heard"), [("chart.bad_manifest", ["opened"]), ("capacity.memory", [])])
+def test_a_failed_install_alerts_whoever_can_remove_its_cause(on_call, cause, heard):
+    chosen, own = on_call.service(), on_call.service(False)
+    Service.objects.update(operation=factories.operation(own.organization, state="failed", error={"code": cause}))
+    for service in (chosen, own):
+        on_call.observe(service, code="release.install_failed")
+    on_call.wait()
+    assert (on_call.heard(), Alert.objects.get(source="health").service_id) == (heard, chosen.pk)
+
+
 def test_a_cause_in_the_customers_cluster_goes_to_the_customer_and_says_so(on_call):
     full, away = on_call.service(), on_call.service()
     on_call.observe(full, code="capacity.memory")

@@ -9,7 +9,7 @@ import typer
 from rich.text import Text
 
 from anywhere.cli.catalog.customer_services import OwnProvider, print_services, provider_address
-from anywhere.cli.lib import errors, output
+from anywhere.cli.lib import output
 from anywhere.cli.lib.management import Json, print_messages
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.times import local
@@ -47,9 +47,7 @@ def show(incident: IncidentId, provider: OwnProvider = "") -> None:
     """Show an incident with its services and updates."""
     client = connected()
     address = f"{provider_address(client, provider)}incidents/"
-    details = next((row for row in client.pages(address) if row["id"] == str(incident)), None)
-    if details is None:
-        raise errors.not_found("incident", str(incident))
+    details = client.get(f"{address}{incident}/")
     services = client.pages(f"{address}{incident}/services/")
     if output.options.json:
         output.document({"incident": details, "services": services})

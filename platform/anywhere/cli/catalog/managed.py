@@ -12,12 +12,19 @@ from anywhere.cli.catalog.customer_services import ManagedName, OwnProvider, Pre
 from anywhere.cli.lib import errors, output
 from anywhere.cli.lib.client import Client, package_address, reference_of
 from anywhere.cli.lib.completion import PackageName
-from anywhere.cli.lib.management import Json, limits_text, print_actions, print_field, terms_text, window_text
+from anywhere.cli.lib.management import (
+    Json,
+    availability_text,
+    limits_text,
+    print_actions,
+    print_field,
+    terms_text,
+    window_text,
+)
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.times import local
 from anywhere.cli.observing.logs import print_log_page
 from anywhere.cli.observing.metrics import Panels, Range, Span, print_metrics, refuse_unknown_panels
-from anywhere.cli.services.services import availability_text
 
 app = typer.Typer(no_args_is_help=True)
 TARGET = re.compile(r"(?:([^=]+)=)?([0-9]{1,3}(?:\.[0-9]+)?) ?%?")

@@ -12,10 +12,9 @@ from anywhere.cli.catalog import customer_services
 from anywhere.cli.catalog.customer_services import OwnProvider, Previous, provider_address
 from anywhere.cli.lib import output
 from anywhere.cli.lib.client import Client
-from anywhere.cli.lib.management import Json, print_messages
+from anywhere.cli.lib.management import Json, Message, print_messages
 from anywhere.cli.lib.session import connected
 from anywhere.cli.observing.logs import print_log_page
-from anywhere.cli.services.support import Message
 
 app = typer.Typer(no_args_is_help=True)
 RequestId = Annotated[UUID, typer.Argument(help="The request's id, as listed.")]

@@ -3,14 +3,26 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
+from datetime import timedelta
+from typing import Annotated, Any
 
+import typer
 from rich.text import Text
 
 from anywhere.cli.lib import output
 from anywhere.cli.lib.times import local
 
 Json = Mapping[str, Any]
+Message = Annotated[str, typer.Argument(help="Your message.")]
+
+
+def availability_text(measured: dict[str, Any]) -> str:
+    """Return "99.95 % in the last 30 days: observed for 12 d, down for 9 min"."""
+    if measured["percent"] is None:
+        return "not measured yet"
+    observed, down = (output.duration(timedelta(seconds=measured[f"{part}_seconds"])) for part in ("observed", "down"))
+    downtime = f"down for {down}" if measured["down_seconds"] else "never down"
+    return f"{measured['percent']:g} % in the last {measured['days']} days: observed for {observed}, {downtime}"
 
 
 def print_field(label: str, value: str | Text) -> None:

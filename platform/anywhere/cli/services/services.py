@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shlex
-from datetime import timedelta
 from typing import Annotated, Any
 
 import typer
@@ -14,6 +13,7 @@ from anywhere.cli.lib import errors, output, prices
 from anywhere.cli.lib.client import reference_of
 from anywhere.cli.lib.completion import Namespace, ServiceName, clusters
 from anywhere.cli.lib.errors import DONE
+from anywhere.cli.lib.management import availability_text
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.values import Files, Jsons, SetFiles, Sets, Strings, ValueOptions
 from anywhere.cli.lib.waiting import HookTimeout, Timeout, Wait, WaitForEnd
@@ -115,15 +115,6 @@ def show(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") ->
         output.out.print(Text(f"Labels         {labels.labels_text(service['labels'])}"), soft_wrap=True)
     if service["costs"]:
         output.out.print("Requests       " + _costs(service["costs"]))
-
-
-def availability_text(measured: dict[str, Any]) -> str:
-    """Return "99.95 % in the last 30 days: observed for 12 d, down for 9 min"."""
-    if measured["percent"] is None:
-        return "not measured yet"
-    observed, down = (output.duration(timedelta(seconds=measured[f"{part}_seconds"])) for part in ("observed", "down"))
-    downtime = f"down for {down}" if measured["down_seconds"] else "never down"
-    return f"{measured['percent']:g} % in the last {measured['days']} days: observed for {observed}, {downtime}"
 
 
 def _costs(costs: list[dict[str, Any]]) -> str:

@@ -9,12 +9,11 @@ import typer
 from anywhere.cli.lib import errors, output
 from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
-from anywhere.cli.lib.management import print_messages
+from anywhere.cli.lib.management import Message, print_messages
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.times import local
 
 app = typer.Typer(no_args_is_help=True)
-Message = Annotated[str, typer.Argument(help="Your message.")]
 
 
 @app.command("ask")

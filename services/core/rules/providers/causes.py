@@ -37,6 +37,7 @@ TITLES = {
     "placement.volume_elsewhere": "The volume is on another node or in another zone",
     "quota.exceeded": "A quota of the namespace is used up",
     "release.busy": "Another change of the release was in progress",
+    "release.install_failed": "Its install failed",
     "release.owned_by_other": "An object belongs to another release",
     "role.failover": "It failed over",
     "management.beyond_limits": "The change would resize the service beyond its customer's limits",
