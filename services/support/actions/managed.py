@@ -163,9 +163,11 @@ def _check_customer_is_idle(service: Service) -> None:
 
 def record_view(grant: ManagementGrant, user: User, what: str) -> None:
     """Write a look at the service into the customer's audit trail, once in VIEW_INTERVAL for each person and kind."""
-    action, detail = "service.provider_view", {"provider": grant.provider.slug, "what": what}
+    detail = {"provider": grant.provider.slug, "what": what}
     recent = AuditEntry.objects.filter(
         organization=grant.organization_id, created_at__gt=timezone.now() - VIEW_INTERVAL
     )
-    if not recent.filter(actor=user, action=action, subject_id=grant.service_id, detail=detail).exists():
-        write_audit(grant.organization, user, action, grant.service, detail)
+    if not recent.filter(
+        actor=user, action="service.provider_view", subject_id=grant.service_id, detail=detail
+    ).exists():
+        write_audit(grant.organization, user, "service.provider_view", grant.service, detail)

@@ -136,13 +136,8 @@ def test_the_provider_acts_and_the_customer_reads_its_reasons(database, pair, pr
 
 
 def test_actions_that_do_not_apply_are_refused(database, provider):
-    for command, code in (
-        ("back-up beta/db", "management.refused"),
-        ("test-restore beta/db", "management.refused"),
-        ("rebuild beta/db --pod db-0", "management.refused"),
-        ("run beta/db restore", "management.refused"),
-    ):
-        assert provider.json(f"providers managed {command} --reason Check", 4)["error"]["code"].startswith(code)
+    for command in ("back-up beta/db", "test-restore beta/db", "rebuild beta/db --pod db-0", "run beta/db restore"):
+        assert provider.json(f"providers managed {command} --reason Check", 4)["error"]["code"] == "management.refused"
 
 
 def test_a_wait_ends_with_a_failure_a_timeout_or_the_end_of_the_grant(database, provider, customer):
