@@ -1,6 +1,6 @@
 """A provider's dashboard at 10 000 managed services of 500 customers, and its messages when 1000 of them fail.
 
-The peer is the page that lists one organization's 10 000 services, with the same requests as in `bench_home`. Each
+The peer is the page that lists one organization's 10 000 services, without the requests of its side bar. Each
 managed service has had one outage, and the dashboard is timed while the 1000 are down.
 """
 
@@ -13,15 +13,20 @@ from datetime import timedelta
 
 import django
 
-from tests.bench.bench_home import SERVICES, BusyOrganization
+from tests.bench.bench_home import BusyOrganization
 from tests.bench.result import Result
 from tests.support import receivers
 
 CUSTOMERS, EACH, FAILING_EACH, ROUNDS = 500, 20, 2, 9
 GOAL = 2.0
 EVALUATIONS, EVALUATION_SECONDS = 7, 10.0
-OPENING = ("incidents/?open=true", "managed/", "customers/")
-FURTHER = ("packages/", "adoption/", "trends/")
+PARTS = {
+    "Who needs the provider": ("incidents/?open=true", "managed/?limit=100"),
+    "Packages and trends of the dashboard": ("packages/", "adoption/", "trends/"),
+    "Customers of the dashboard": ("customers/",),
+}
+DASHBOARD = [path for paths in PARTS.values() for path in paths]
+SERVICES = ("services/summaries/", "services/totals/")
 
 
 def measure() -> Iterator[Result]:
@@ -126,9 +131,9 @@ class BusyProvider:
         from django.db import connection
         from django.test.utils import CaptureQueriesContext
 
-        self.milliseconds(OPENING + FURTHER)
+        self.milliseconds(DASHBOARD)
         with CaptureQueriesContext(connection) as captured:
-            self.milliseconds(OPENING + FURTHER)
+            self.milliseconds(DASHBOARD)
         return len(captured)
 
 
@@ -145,12 +150,12 @@ def _measure() -> Iterator[Result]:
     organization.grow(CUSTOMERS * EACH)
     many, goal = provider.queries(), "the same at 100 and 10 000 services"
     yield Result("queries of the dashboard", many, few, "queries", goal, many == few, is_required=True)
-    callers = dict.fromkeys(OPENING + FURTHER, provider) | dict.fromkeys(SERVICES, organization)
+    callers = dict.fromkeys(DASHBOARD, provider) | dict.fromkeys(SERVICES, organization)
     # Interleaved, so that all run under the same machine load.
     rounds = [{path: caller.milliseconds([path]) for path, caller in callers.items()} for _ in range(ROUNDS)]
     medians = {path: statistics.median(times[path] for times in rounds) for path in callers}
     peer = sum(medians[path] for path in SERVICES)
-    for name, paths in (("Opening of the dashboard", OPENING), ("Packages and trends of the dashboard", FURTHER)):
+    for name, paths in PARTS.items():
         ours = sum(medians[path] for path in paths)
         parts = ", ".join(f"{path.partition('?')[0]} {medians[path]:.0f} ms" for path in (*paths, *SERVICES))
         yield Result(name, ours, peer, "ms", f"≤ {GOAL:g} times the list", ours <= GOAL * peer, parts)

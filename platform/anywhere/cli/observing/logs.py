@@ -13,10 +13,9 @@ import typer
 
 from anywhere.cli.lib import errors, output, terminal
 from anywhere.cli.lib.client import Client
-from anywhere.cli.lib.completion import Namespace, ServiceName
+from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
 from anywhere.cli.lib.errors import DONE, INTERRUPTED, CliError
 from anywhere.cli.lib.session import connected
-from anywhere.cli.services.services import Cluster
 
 COLOURS = ("cyan", "green", "yellow", "blue", "magenta", "bright_cyan", "bright_green", "bright_blue")
 
@@ -31,7 +30,7 @@ def logs(
     grep: Annotated[str, typer.Option(help="Only lines with this text, ignoring case.")] = "",
     level: Annotated[list[str] | None, typer.Option(help="Only error, warning, info or debug.")] = None,
     tail: Annotated[int | None, typer.Option(min=1, help="The number of existing lines to print.")] = None,
-    cluster: Cluster = "",
+    cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> int:
     """Print the logs of all containers of a service in order of time: the last 1000 lines, or all with --since.

@@ -11,11 +11,10 @@ import typer
 from rich.text import Text
 
 from anywhere.cli.lib import output
-from anywhere.cli.lib.completion import Namespace, ServiceName
+from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
 from anywhere.cli.lib.errors import DONE, FAILED, NOT_FOUND, CliError
 from anywhere.cli.lib.measures import format_measure, sparkline
 from anywhere.cli.lib.session import connected
-from anywhere.cli.services.services import Cluster
 
 LATE = 3  # how many steps old a value may be and still count as current
 
@@ -38,7 +37,7 @@ def metrics(
     name: ServiceName,
     panel: Panels = None,
     range_: Span = Range.HOUR,
-    cluster: Cluster = "",
+    cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> int:
     """Show a service's current usage, or panels over time with each series' latest, lowest and highest value."""

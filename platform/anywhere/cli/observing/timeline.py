@@ -10,10 +10,9 @@ import typer
 from rich.text import Text
 
 from anywhere.cli.lib import output
-from anywhere.cli.lib.completion import Namespace, ServiceName
+from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.times import length, local, moment
-from anywhere.cli.services.services import Cluster
 from anywhere.lib.times import format_time, require_time
 
 SEVERITIES = {"critical": "red", "warning": "yellow"}
@@ -39,7 +38,7 @@ def timeline(
         list[EntryKind] | None,
         typer.Option(help="Only this kind; may be repeated. `log` has log errors and OOM kills."),
     ] = None,
-    cluster: Cluster = "",
+    cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
     """Show what happened to a service, oldest first: health, operations, alerts, failovers, events, restarts."""
