@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from datetime import datetime
 from uuid import UUID
 
-from django.db.models import OuterRef, Q, QuerySet, Subquery
+from django.db.models import Case, OuterRef, QuerySet, Subquery, When
 from django.db.models.functions import Coalesce, Least
 
 from services.core.models import ManagementGrant, ManagementOffer, Service, ServiceState, Sighting, Verdict
@@ -18,10 +18,16 @@ from services.metering.models import UsageSpan
 from services.metering.rules.service_levels import ServiceLevel
 
 
+def managed_until(end: datetime) -> Least:
+    """Return when a grant stops counting, at the latest at `end`. An uninstall leaves it open, for an undo."""
+    uninstalled_at = Coalesce("service__operation__finished_at", "service__observed_at", "created_at")
+    return Least("ended_at", Case(When(service__state=ServiceState.UNINSTALLED, then=uninstalled_at)), end)
+
+
 def grants_between(start: datetime, end: datetime) -> QuerySet[ManagementGrant]:
     """Return the grants of real services that were in force at some time in a period."""
-    has_lasted = Q(ended_at=None) | Q(ended_at__gt=start)
-    return ManagementGrant.objects.filter(is_real("service"), has_lasted, created_at__lt=end)
+    grants = ManagementGrant.objects.alias(counted_until=managed_until(end))
+    return grants.filter(is_real("service"), counted_until__gt=start, created_at__lt=end)
 
 
 def measure_grants(
@@ -36,7 +42,7 @@ def measure_grants(
     last_plan = Coalesce(Subquery(spans.order_by("-start").values("plan")[:1]), "service__plan")
     of_grant = ("pk", "organization", "service", "created_at", "until", "plan", "availability_targets")
     of_service = ("service__observed_at", "service__health_since", "service__verdict")
-    rows = grants.annotate(until=Least("ended_at", end), plan=last_plan).values_list(*of_grant, *of_service)
+    rows = grants.annotate(until=managed_until(end), plan=last_plan).values_list(*of_grant, *of_service)
     for grant, organization, service, granted_at, until, plan, targets, observed_at, since, verdict in rows:
         last = min(until, down_until.get(service) or observed_at or start)
         measured = availability.of_sightings(sightings[service], (since, verdict), max(start, granted_at), last)

@@ -13,11 +13,13 @@ from catalog.rules import versions
 from catalog.rules.definition import version_paths
 from catalog.rules.values import find, put
 from services.core.actions.service_choices import Choice, choice_after_change, guard_problems
-from services.core.models import Service
+from services.core.models import ManagementGrant, Service
 from services.core.rules.apply import upgrades
+from services.core.rules.providers import size_limits
 from services.core.rules.providers.causes import title_of
 from services.core.rules.values import conditions
 from services.core.selectors import effective_values
+from services.core.selectors.grants import grant_of
 from services.rollouts.rules import levels, outcomes
 
 
@@ -100,7 +102,22 @@ def _obstacle(service: Service, level: str, target: Target) -> str:
         return f"{title_of(refusal.code) if refusal.code.startswith('service.') else refusal.title}."
     if refused := guard_problems(service, choice):
         return refused[0]["detail"]
-    return _server_obstacle(service, level, choice)
+    return _server_obstacle(service, level, choice) or _size_obstacle(service, target, choice)
+
+
+def limiting_grant(service: Service, target: Target) -> ManagementGrant | None:
+    """Return the grant whose window and size limits apply, because the provider has rolled out the target."""
+    return grant_of(service) if target.row and target.row.rollouts.exists() else None
+
+
+def _size_obstacle(service: Service, target: Target, choice: Choice) -> str:
+    if (grant := limiting_grant(service, target)) is None:
+        return ""
+    limits = size_limits.SizeLimits(grant.min_replicas, grant.max_replicas, grant.max_volume_gib)
+    definitions = service.version.definition, choice.version.definition
+    wanted = effective_values.merged(choice.version, choice.plan, choice.values)
+    refusal = size_limits.refusal(limits, definitions, effective_values.merged_values(service), wanted)
+    return "It would resize the service beyond the limits of its provider." if refusal else ""
 
 
 def _server_obstacle(service: Service, level: str, choice: Choice) -> str:

@@ -82,7 +82,9 @@ def _of_withdrawal(version: Version, versions: Sequence[Version]) -> VersionAdvi
     else:
         advice = _advice(target)
     title = f"{version.package.title} {version.version} was withdrawn by its provider"
-    return VersionAdvisory(version, [version.pk], "advisory.withdrawn", title, version.state_reason, advice)
+    return VersionAdvisory(
+        version, [version.pk], code="advisory.withdrawn", title=title, reason=version.state_reason, advice=advice
+    )
 
 
 def _of_security_update(version: Version, older: Sequence[Version], fixed: Sequence[Version]) -> VersionAdvisory:
@@ -90,7 +92,9 @@ def _of_security_update(version: Version, older: Sequence[Version], fixed: Seque
     affected = [other.pk for other in older[first:]]
     advice = _advice(next((other for other in fixed if other.state in INSTALLABLE), None))
     title = f"{version.package.title} {version.version} is a security update"
-    return VersionAdvisory(version, affected, "advisory.security_update", title, version.security_notice, advice)
+    return VersionAdvisory(
+        version, affected, code="advisory.security_update", title=title, reason=version.security_notice, advice=advice
+    )
 
 
 def _advice(target: Version | None) -> str:

@@ -22,7 +22,7 @@ from services.metering.models import UsageSpan
 
 LOCK = "metering.record"  # two recorders at once would both open spans
 SHARDS = 16
-FREE_TRIAL = timedelta(days=1)  # a scratch service of `verify` that is kept for longer is metered like any other
+FREE_TRIAL = timedelta(days=1)  # a scratch service of `verify` that is kept for longer becomes an ordinary service
 
 
 class CurrentUsage(NamedTuple):
@@ -49,6 +49,8 @@ def shards() -> dict[UUID, list[UUID]]:
 def record(now: datetime, shard: UUID | None = None) -> int:
     """Update the open spans, of one shard or all, to match current usage; return the number closed or opened."""
     scope = Q(organization__in=shards().get(shard, [])) if shard else Q()
+    kept_trials = Service.objects.filter(scope, is_trial=True, created_at__lte=now - FREE_TRIAL)
+    kept_trials.filter(state=ServiceState.PRESENT).update(is_trial=False)
     with transaction.atomic():
         if not try_lock_until_commit(f"{LOCK}:{shard}"):
             return 0
@@ -82,7 +84,7 @@ def _current_usage(scope: Q, now: datetime) -> dict[UUID, CurrentUsage]:
     """Return the current usage of each installed service, and of each uninstalled service with kept volumes."""
     is_installed = ~Q(release=ReleaseState.NONE) | Q(applied_generation__gt=0)
     rows = Service.objects.filter(scope, is_installed, state=ServiceState.PRESENT)
-    rows = rows.exclude(is_trial=True, created_at__gt=now - FREE_TRIAL)
+    rows = rows.exclude(is_trial=True)
     found = {
         key: CurrentUsage(organization, package, True, plan, *_amounts(requested or {}), first_install)
         for key, organization, package, plan, requested, first_install in rows.values_list(

@@ -118,9 +118,15 @@ def offer_to_everybody(rollout: Rollout, user: User) -> Rollout:
 
 @transaction.atomic
 def stop(rollout: Rollout, user: User) -> Rollout:
-    """Stop and return the rollout: nobody is offered its version any more."""
-    row = _locked(rollout, *ACTIVE)
-    end(row, StopReason.PERSON, user)
+    """Stop and return the rollout: nobody is offered its version any more. If it is done, end its catching up."""
+    row = _locked(rollout, *ACTIVE, RolloutState.DONE)
+    if row.state in ACTIVE:
+        end(row, StopReason.PERSON, user)
+    elif row.is_catching_up:
+        end_catching_up(row, StopReason.PERSON, user)
+        _cancel_queued_upgrades(row)
+    else:
+        raise errors.has_ended(row.state)
     return row
 
 
@@ -130,6 +136,11 @@ def end(rollout: Rollout, reason: StopReason, user: User | None = None) -> None:
     rollout.total = selectors.count_eligible_services(rollout)
     rollout.save(update_fields=["state", "stop_reason", "ended_at", "total"])
     _withdraw_offers(rollout)
+    _cancel_queued_upgrades(rollout)
+    _record(rollout, user, "rollout.stop", reason=reason.value)
+
+
+def _cancel_queued_upgrades(rollout: Rollout) -> None:
     waiting = rollout.offers.filter(
         state=OfferState.UPGRADING, is_automatic=True, operation__state=State.QUEUED, operation__attempt=0
     )
@@ -138,7 +149,6 @@ def end(rollout: Rollout, reason: StopReason, user: User | None = None) -> None:
         if offer.rollback:
             offer.state = OfferState.LEFT
             offer.save()
-    _record(rollout, user, "rollout.stop", reason=reason.value)
 
 
 def finish(rollout: Rollout) -> None:
@@ -157,12 +167,12 @@ def finish(rollout: Rollout) -> None:
     _record(rollout, None, "rollout.finish")
 
 
-def end_catching_up(rollout: Rollout, *, by_failures: bool = False) -> None:
+def end_catching_up(rollout: Rollout, reason: StopReason | None = None, user: User | None = None) -> None:
     """Let a locked rollout that is done begin no more upgrades. Its version stays offered."""
     rollout.is_catching_up = False
-    if by_failures:
-        rollout.stop_reason, rollout.ended_at = StopReason.FAILURES, timezone.now()
-        _record(rollout, None, "rollout.stop", reason=StopReason.FAILURES.value)
+    if reason:
+        rollout.stop_reason, rollout.ended_at = reason, timezone.now()
+        _record(rollout, user, "rollout.stop", reason=reason.value)
     rollout.save(update_fields=["is_catching_up", "stop_reason", "ended_at"])
     announce(rollout)
 

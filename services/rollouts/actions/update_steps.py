@@ -21,7 +21,7 @@ from services.rollouts import selectors
 from services.rollouts.actions.policy_updates import request_update
 from services.rollouts.models import UNDER_WAY
 from services.rollouts.rules import outcomes, windows
-from services.rollouts.targets import Target, next_target
+from services.rollouts.targets import Target, limiting_grant, next_target
 
 IDLE = timedelta(hours=2)  # a new version wakes the policy earlier
 SOON = timedelta(minutes=1)
@@ -119,9 +119,11 @@ def _wait_for_window(policy: Policy, target: Target, now: datetime) -> Decision 
     recent = policy.service.updates.filter(operation__state=State.SUCCEEDED).order_by("-created_at")[:3]
     spans = recent.values_list("operation__created_at", "operation__finished_at")
     longest = max((end - start for start, end in spans if end), default=timedelta())
-    if windows.has_room(policy.spec["window"], now, longest):
+    grant = limiting_grant(policy.service, target)
+    window = grant.window if grant and grant.window else policy.spec["window"]
+    if windows.has_room(window, now, longest):
         return None
-    return Decision(windows.next_opening(policy.spec["window"], now), f"The {target} is installed in the next window.")
+    return Decision(windows.next_opening(window, now), f"The {target} is installed in the next window.")
 
 
 def _has_fresh_backup(service: Service, now: datetime) -> bool:

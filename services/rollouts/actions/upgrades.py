@@ -47,6 +47,8 @@ def begin(offer: Offer, rollout: Rollout) -> None:
     try:
         with transaction.atomic():
             offer.operation = request_change(service, user, {"version": rollout.version})
+            if grant := grant_of(service):
+                grants.check_sizes(grant, service)
             _write_audit(service, user, "service.automatic_update", rollout.version.version, offer.operation)
     except AppError as refusal:
         offer.operation = None

@@ -166,7 +166,7 @@ def _catch_up(rollout: Rollout, now: datetime) -> None:
     is_repeated = Rollout.objects.filter(version=rollout.version_id, created_at__gt=rollout.created_at).exists()
     is_needed = under_way.exists() or selectors.waiting_offers(rollout).exists()
     if selectors.tally(rollout).states["failed"] >= rollout.max_failures:
-        steering.end_catching_up(rollout, by_failures=True)
+        steering.end_catching_up(rollout, StopReason.FAILURES)
     elif is_repeated or not is_needed or rollout.version.state != VersionState.LISTED:
         steering.end_catching_up(rollout)
     else:

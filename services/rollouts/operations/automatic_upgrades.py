@@ -1,7 +1,7 @@
 """Chooses which of the services that a rollout has reached the portal upgrades now.
 
 A service's own update setting comes first; without one, a managed service is upgraded under its grant. A policy never
-updates a broken service, so there the grant applies too.
+updates a broken service, so there the grant applies too. A grant's window and size limits always apply.
 """
 
 from __future__ import annotations
@@ -98,7 +98,8 @@ def _candidates(rollout: Rollout, offers: QuerySet[Offer], now: datetime) -> Ite
         if is_broken and not _upgrades_broken(rollout, verdict, health_code):
             continue
         if service in choices:
-            yield UpgradeCandidate(offer, "choice", windows.is_open(choices[service], now), is_broken, was_refused)
+            is_in_window = windows.is_open(granted.get(service) or choices[service], now)
+            yield UpgradeCandidate(offer, "choice", is_in_window, is_broken, was_refused)
         elif service in cleared and not is_broken:
             yield UpgradeCandidate(offer, "policy", True, is_broken, was_refused)
         elif service in granted and (is_broken or service not in policies):

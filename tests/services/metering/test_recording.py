@@ -100,6 +100,8 @@ def test_shards_record_every_organization_and_leave_the_spans_of_others_open():
 
 
 def test_a_scratch_service_of_verify_is_free_unless_it_is_kept(acme):
-    factories.service(acme, is_trial=True)
+    kept = factories.service(acme, is_trial=True)
+    factories.service(acme, is_trial=True, state="uninstalled")
     assert record(timezone.now() + timedelta(hours=3)) == 0
     assert record(timezone.now() + timedelta(days=2)) == 1
+    assert list(acme.services.filter(is_trial=False)) == [kept]

@@ -113,3 +113,13 @@ def test_a_customer_with_an_incident_comes_first_with_the_downtime_of_the_servic
     assert (level["percent"], level["down_seconds"]) == (page["percent"], page["down_seconds"]) == (99.92, 32 * 60)
     assert (level["below_target"], level["seconds_to_recover"], second["availability"]["percent"]) == (1, 32 * 60, None)
     assert provider.get(f"{CUSTOMERS}?q=ALP").json()["results"] == [second]
+
+
+def test_a_service_is_managed_only_until_its_uninstall(beta, web):
+    grant = factories.grant(running(beta, web, "db"), created_at=at(1))
+    uninstall = factories.operation(beta, "uninstall", state="succeeded", finished_at=at(11))
+    Service.objects.update(state="uninstalled", operation=uninstall)
+    delete_old_history(timezone.now())
+    [line] = client_of(beta).get(OWN + MONTH).json()["services"]
+    assert datetime.fromisoformat(line["managed_until"]) == at(11)
+    assert list(grant.months.values_list("start", "observed_seconds")) == [(at(1), 10 * 86400)]

@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from anywhere.accounts.models import Membership, Role
+from anywhere.cli.catalog.rollouts import state_text
 from anywhere.clusters.models import Cluster
 from anywhere.operations.models import Operation
 from catalog.models import Version
@@ -93,6 +94,16 @@ def test_failures_stop_the_catching_up_and_alert_the_provider():
     assert [alert.code for alert in stopped_rollouts((), world.now)] == ["rollout.stopped"]
 
 
+def test_an_owner_stops_the_catching_up():
+    world = World(2)
+    client, route = factories.client(world.publisher), f"/api/v1/rollouts/{done_without_anybody(world).pk}/stop/"
+    tasks.catch_up()
+    assert state_text(client.post(route).json()).endswith("catching up was stopped")
+    tasks.catch_up()
+    assert (upgraded(), catching_up(), world.offered()) == (set(), [], 2)
+    assert client.post(route).status_code == 409
+
+
 def test_nobody_catches_up_with_a_withdrawn_version():
     world = World(1)
     done_without_anybody(world)
@@ -123,7 +134,9 @@ def test_a_policy_decides_for_a_managed_service_until_that_is_broken(managed):
     assert upgraded() == {service}
 
 
-def test_a_provider_waits_for_the_window_and_for_the_customers_operation(managed):
+@pytest.mark.parametrize("automatic", [False, True])
+def test_a_provider_waits_for_the_window_and_for_the_customers_operation(managed, automatic):
+    choose_updates(managed.services[0], managed.consumer, automatic=automatic, window=None)
     [service], opens = managed.services, managed.now + timedelta(hours=2)
     hours = {"from": f"{opens:%H:%M}", "to": f"{opens + timedelta(hours=1):%H:%M}"}
     service.grants.update(window={"days": DAYS, "time_zone": "UTC", **hours})
@@ -171,7 +184,9 @@ def test_a_provider_that_may_no_longer_act_rolls_nothing_back(managed, obstruct)
     assert [operation.kind for operation in Operation.objects.all()] == ["change"]
 
 
-def test_a_version_with_larger_volumes_is_refused_until_the_limit_allows_it(managed):
+@pytest.mark.parametrize("automatic", [False, True])
+def test_a_version_with_larger_volumes_is_refused_until_the_limit_allows_it(managed, automatic):
+    choose_updates(managed.services[0], managed.consumer, automatic=automatic, window=None)
     volumes = [{"name": "data", "title": "Data", "path": "size"}]
     Version.objects.update(definition=DEFINITION | {"volumes": volumes}, values={"size": "1Gi"})
     Version.objects.filter(pk=managed.new.pk).update(values={"size": "50Gi"})

@@ -358,3 +358,16 @@ def test_the_api_has_one_setting_and_an_older_client_keeps_its_level(world):
     assert client.get(f"{address}updates/").json()["policy"] == added
     client.delete(f"/api/v1/policies/{added['id']}/")
     assert client.get(f"{address}updates/").json()["automatic"] is False
+
+
+@pytest.mark.parametrize(("size", "updates"), [("1Gi", 1), ("50Gi", 0)])
+def test_a_rollout_keeps_to_the_window_and_limits_of_a_grant(world, shop, size, updates):
+    window = {"days": [windows.DAYS[(world.now.weekday() + 2) % 7]], "from": "02:00", "to": "05:00", "time_zone": "UTC"}
+    factories.grant(shop, window=window, max_volume_gib=10)
+    world.choose(shop)
+    definition = shop.version.definition | {"volumes": [{"name": "data", "title": "Data", "path": "size"}]}
+    version = world.publish("1.0.1", {"size": size}, definition=definition)
+    steering.start(version, world.owner, [100], timedelta(minutes=5), 2)
+    assert world.run(minutes=10) == []
+    world.now = windows.next_opening(window, world.now)
+    assert len(world.run(minutes=10)) == updates

@@ -106,3 +106,15 @@ test('a version is rolled out; a refusal is shown', async () => {
   })
   expect(await violations()).toEqual([])
 })
+
+test('the catching up of a finished rollout is stopped', async () => {
+  const stopped: Rollout = { ...rollout, state: 'done', stop_reason: 'person' }
+  answer('get', 'providers/acme/rollouts/', listOf([{ ...rollout, state: 'done', is_catching_up: true }]))
+  const calls = answer('post', 'rollouts/r1/stop/', stopped)
+  const { user } = renderAt('/p/acme/rollouts')
+  await user.click(await screen.findByRole('button', { name: /Stop catching up/ }))
+  answer('get', 'providers/acme/rollouts/', listOf([stopped]))
+  await user.click(await screen.findByRole('button', { name: 'Stop rollout' }))
+  await screen.findByText('Catching up stopped')
+  expect(calls).toHaveLength(1)
+})

@@ -79,7 +79,7 @@ def state_text(rollout: dict[str, Any]) -> str:
     if rollout["state"] != "done":
         return STOP_TEXTS.get(rollout["stop_reason"], "stopped")
     if rollout["stop_reason"]:
-        return f"{OFFERED_TO_ALL}; catching up was stopped by failures"
+        return f"{OFFERED_TO_ALL}; catching up was {STOP_TEXTS.get(rollout['stop_reason'], 'stopped')}"
     return f"{OFFERED_TO_ALL}; skipped services catch up" if rollout.get("is_catching_up") else OFFERED_TO_ALL
 
 

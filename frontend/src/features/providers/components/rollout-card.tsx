@@ -45,6 +45,8 @@ const questions = {
   },
 }
 
+const catchingUpText = 'The rollout upgrades no more skipped services. The version is still offered to everybody.'
+
 export function RolloutCard({ rollout, provider }: { rollout: Rollout; provider: string }): ReactElement {
   const { steer } = useRollouts(provider)
   const [pending, setPending] = useState<keyof typeof questions | null>(null)
@@ -78,6 +80,15 @@ export function RolloutCard({ rollout, provider }: { rollout: Rollout; provider:
               )}
               <Button small aria-label={`Stop the rollout of ${name}`} onClick={() => setPending('stop')}>
                 Stop
+              </Button>
+            </span>
+          </OwnersOnly>
+        )}
+        {rollout.is_catching_up && (
+          <OwnersOnly>
+            <span className="end row">
+              <Button small aria-label={`Stop catching up: ${name}`} onClick={() => setPending('stop')}>
+                Stop catching up
               </Button>
             </span>
           </OwnersOnly>
@@ -117,7 +128,7 @@ export function RolloutCard({ rollout, provider }: { rollout: Rollout; provider:
           problem={steer.error}
           onConfirm={() => act(pending)}
         >
-          <p>{questions[pending].text}</p>
+          <p>{pending === 'stop' && rollout.is_catching_up ? catchingUpText : questions[pending].text}</p>
         </ConfirmDialog>
       )}
     </section>

@@ -16,6 +16,8 @@ const stopped: Record<Rollout['stop_reason'], string> = {
 export function stateOf(rollout: Rollout): { verdict: VerdictName; text: string } {
   if (rollout.state === 'running') return { verdict: 'progressing', text: providerTexts.running }
   if (rollout.state === 'paused') return { verdict: 'suspended', text: 'Paused' }
+  if (rollout.state === 'done' && rollout.stop_reason === 'person')
+    return { verdict: 'suspended', text: 'Catching up stopped' }
   if (rollout.state === 'done' && rollout.stop_reason)
     return { verdict: 'failed', text: 'Catching up stopped by failures' }
   if (rollout.state === 'done') return { verdict: 'healthy', text: 'Offered to everybody' }
