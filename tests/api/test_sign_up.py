@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
+from concurrent.futures import ThreadPoolExecutor, wait
 from datetime import timedelta
 
 import pytest
+from django.db import connection, transaction
 from django.utils import timezone
 
 from anywhere.accounts import invitation_links
 from anywhere.accounts.errors import SignUpLimitReached
-from anywhere.accounts.models import AllowanceUse, Invitation, Organization, User
+from anywhere.accounts.models import Allowance, AllowanceUse, Invitation, Organization, Role, User
+from anywhere.alerts.models import Notice
+from anywhere.alerts.operations import outbox
+from anywhere.alerts.rules import messages
 from anywhere.signon import tasks
 from anywhere.signon.models import IdentityProvider, SignUpLink
 from services.builds.actions import save_upload
@@ -45,6 +50,13 @@ def configure(**body):
 
 def post(path, person=None, **body):
     return factories.client(person).post(f"/api/v1/{path}/", body)
+
+
+def limited_organization(**members):
+    organization = factories.organization(**members)
+    organization.allowance = Allowance.objects.create()
+    organization.save()
+    return organization
 
 
 def mailed_secret(mailbox, email=ADA, **body):
@@ -188,6 +200,98 @@ def test_every_recipient_of_a_channel_counts_for_a_day(ada, mailbox):
     assert len(mailbox.mails) == 5
     AllowanceUse.objects.update(created_at=timezone.now() - timedelta(hours=25))
     assert post(f"channels/{channel.pk}/test", ada).json()["delivered"]
+
+
+def test_retries_of_a_mail_count_once_and_added_recipients_count_too(mailbox):
+    recipients, now = [f"{n}@example.org" for n in range(20)], timezone.now()
+    channel = factories.channel(limited_organization(), settings={"to": recipients[:19]})
+    entry = messages.MessageEntry("1", messages.TEST, "info", "portal", "test", "Down", *[""] * 6, (), 0, str(now))
+    message = messages.to_json(messages.Message("Acme", "", (entry,), str(now)))
+    notice = Notice.objects.create(channel=channel, due_at=now, message=message)
+    mailbox.refuses = "451 try again later"
+    assert [outbox.deliver(notice) for _ in range(7)] == [False] * 7
+    mailbox.refuses, channel.settings = "", {"to": recipients}
+    assert outbox.deliver(notice) and len(mailbox.mails) == 1
+    assert AllowanceUse.objects.get().amount == 20
+
+
+def test_lifting_limits_leaves_those_of_a_co_owned_organization(ada):
+    foreign = limited_organization(owner=ada)
+    for _ in range(2):
+        assert post(f"admin/people/{ada.pk}/lift-limits", factories.user(is_staff=True)).status_code == 200
+        assert list(Organization.objects.exclude(allowance=None)) == [foreign]
+
+
+def test_an_inviter_keeps_their_limits_in_an_organization_without_any(ada, mailbox):
+    colleague, path = factories.user(), "organizations/free/members"
+    factories.organization("free", owner=ada).memberships.create(user=colleague, role=Role.OWNER)
+    AllowanceUse.objects.create(allowance=ada.allowance, kind="invitations", amount=9)
+    assert post(path, ada, email="bob@example.org", role="member").json()["link"] == ""
+    assert post(path, ada, email="eve@example.org", role="member").json()["code"] == LIMITED
+    assert "#" in post(path, colleague, email="eve@example.org", role="member").json()["link"]
+    invitation_links.mail_invitation(Invitation.objects.get(email="bob@example.org").shown_digest)
+    post("auth/invitation/accept", secret=mailbox.last_link().partition("#")[2], password=PASSWORD)
+    assert User.objects.get(email="bob@example.org").allowance == ada.allowance
+
+
+def test_adding_a_member_with_a_password_neither_creates_nor_reveals_an_account(ada):
+    known, unknown = (
+        post("organizations/acme/members", ada, email=email, role="member", password=PASSWORD).json()
+        for email in (factories.user(name="Planted").email, "new@example.org")
+    )
+    assert known["link"] == "" and not User.objects.filter(email="new@example.org").exists()
+    assert {key for key in known if known[key] != unknown[key] and not key.endswith("_at")} == {"id", "email"}
+
+
+def test_aliases_of_a_mailbox_share_its_limits(ada, mailbox):
+    assert complete(mailed_secret(mailbox, "ada+1@example.org")).status_code == 200
+    assert complete(mailed_secret(mailbox, "a.da+2@example.org")).json()["code"] == LIMITED
+    assert not User.objects.filter(email="a.da+2@example.org").exists()
+    assert complete(mailed_secret(mailbox, "ada@example.net")).status_code == 200
+
+
+def test_only_the_address_that_the_proxy_adds_counts(is_open):
+    def ask(number, peer):
+        body, forwarded = {"email": f"{number}@example.org"}, f"198.51.100.{number}, {peer}"
+        return factories.client().post("/api/v1/auth/sign-up/", body, HTTP_X_FORWARDED_FOR=forwarded).status_code
+
+    assert [ask(number, "192.0.2.1") for number in range(11)] == [204] * 10 + [429]
+    assert ask(11, "192.0.2.2") == 204
+
+
+@pytest.mark.django_db(transaction=True)
+def test_two_organizations_cannot_both_take_the_last_practice_cluster():
+    *earlier, first, second = (limited_organization() for _ in range(51))
+    for organization in earlier:
+        factories.cluster(organization, is_practice=True)
+
+    def compete():
+        try:
+            with transaction.atomic():
+                factories.cluster(second, is_practice=True)
+        finally:
+            connection.close()
+
+    with ThreadPoolExecutor() as pool, transaction.atomic():
+        factories.cluster(first, is_practice=True)
+        rival = pool.submit(compete)
+        wait([rival], timeout=2)
+    assert isinstance(rival.exception(), SignUpLimitReached)
+
+
+def test_a_failed_practice_cluster_counts_although_its_name_is_used_again(ada):
+    factories.cluster(Organization.objects.get(slug="acme"), "trial", state="failed", is_practice=True, practice_id="1")
+    assert post("organizations/acme/clusters/practice", ada, name="trial").json()["code"] == LIMITED
+
+
+def test_restoring_a_service_needs_room(ada):
+    acme = Organization.objects.get(slug="acme")
+    place = {"cluster": factories.cluster(acme), "package": factories.package()}
+    gone = factories.service(acme, state="uninstalled", restorable_until=timezone.now() + timedelta(days=1), **place)
+    running = [factories.service(acme, **place) for _ in range(20)]
+    assert post(f"services/{gone.pk}/restore", ada).json()["code"] == LIMITED
+    acme.services.filter(pk=running[0].pk).update(state="uninstalled")
+    assert post(f"services/{gone.pk}/restore", ada).status_code == 202
 
 
 def test_visitors_see_only_public_packages_and_only_when_allowed():

@@ -58,9 +58,10 @@ def appoint_owner(organization: Organization, actor: User, email: str) -> None:
 
 @transaction.atomic
 def lift_limits(person: User, actor: User) -> None:
-    """Lift the sign-up limits of a person, and of the organizations that they own."""
+    """Lift the sign-up limits of a person, and of the organizations that they own and share those limits with."""
     owned = Organization.objects.filter(memberships__user=person, memberships__role=Role.OWNER)
-    if owned.exclude(allowance=None).update(allowance=None) or person.allowance_id:
+    if person.allowance_id:
+        owned.filter(allowance=person.allowance_id).update(allowance=None)
         person.allowance = None
         person.save(update_fields=["allowance"])
         write_account_audit(person, "account.lift_limits", actor=actor)

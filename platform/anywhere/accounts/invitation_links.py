@@ -33,15 +33,16 @@ def issue(invitation: Invitation, inviter: User) -> str:
 
     With sign-up limits return "": a link tells whether the address has an account, and can create one under it.
     """
-    sign_up_limits.use(invitation.organization, sign_up_limits.INVITATIONS)
     secret = secrets.token_urlsafe(32)
     invitation.invited_by, invitation.link_expires_at = inviter, timezone.now() + LIFETIME
+    allowance = sign_up_limits.allowance_of(invitation)
+    sign_up_limits.use(allowance, sign_up_limits.INVITATIONS)
     invitation.shown_digest, invitation.mailed_digest = digest(secret), ""
     invitation.mail_state, invitation.mail_error = _initial_mail_state(inviter)
     invitation.save()
     if invitation.mail_state == MailState.SENDING:
         transaction.on_commit(lambda: _enqueue_mail(invitation.shown_digest))
-    return "" if invitation.organization.allowance_id else _link(secret)
+    return "" if allowance else _link(secret)
 
 
 def invitation_of(secret: str) -> Invitation:

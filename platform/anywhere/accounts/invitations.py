@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from django.db import transaction
 
-from anywhere.accounts import errors, invitation_links
+from anywhere.accounts import errors, invitation_links, sign_up_limits
 from anywhere.accounts.access import found
 from anywhere.accounts.actions import new_person, write_audit
 from anywhere.accounts.limits import Place
@@ -80,7 +80,7 @@ def accept_link(signed_in: User | None, secret: str, name: str = "", password: s
                 name,
                 password,
                 is_address_confirmed=was_mailed or is_vouched_for,
-                allowance=invitation.organization.allowance,
+                allowance=sign_up_limits.allowance_of(invitation),
             )
             subject = ("user", person.pk, person.email)
             write_audit(None, person, "account.create", subject, {"invited_by": str(invitation.invited_by)})

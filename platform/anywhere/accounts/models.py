@@ -46,6 +46,8 @@ def has_limits(user: str) -> models.Exists:
 class Allowance(Row):
     """The sign-up limits that some people and organizations share; see `sign_up_limits`."""
 
+    mailbox = models.CharField(max_length=254, null=True, blank=True, unique=True)  # the same for all its aliases
+
     def __str__(self) -> str:
         return str(self.pk)
 

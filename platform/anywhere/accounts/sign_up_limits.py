@@ -1,7 +1,7 @@
 """What people who signed up by themselves can consume, until an administrator lifts their limits.
 
-Each sign-up has one allowance. The person's organizations share it, and so do the accounts that their invitations
-create, so that neither multiplies it. Rows are counted when they are saved, which covers every way to make one.
+Each mailbox has one allowance. The person's organizations share it, and so do the accounts that their invitations
+create, so that neither multiplies it. Rows are counted when they are first saved; restoring one calls `check_room`.
 """
 
 from __future__ import annotations
@@ -9,6 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Any
+from uuid import UUID, uuid4
 
 from django.db import transaction
 from django.db.models import Q, Sum
@@ -16,7 +17,7 @@ from django.db.models.signals import pre_save
 from django.utils import timezone
 
 from anywhere.accounts import errors
-from anywhere.accounts.models import AllowanceUse, Organization
+from anywhere.accounts.models import Allowance, AllowanceUse, Invitation, Organization
 from anywhere.lib.locks import lock_until_commit
 
 
@@ -76,22 +77,34 @@ def connect() -> None:
         pre_save.connect(_check_row, label)
 
 
-def use(organization: Organization, limit: UseLimit, amount: int = 1) -> None:
-    """Record a use if the organization has limits; raise SignUpLimitReached if it does not fit."""
-    if organization.allowance_id is None:
+def allowance_of(invitation: Invitation) -> Allowance | None:
+    """Return the allowance that an invitation uses and passes on: the organization's, else the inviter's."""
+    inviter = invitation.invited_by
+    return invitation.organization.allowance or (inviter.allowance if inviter and not inviter.is_staff else None)
+
+
+def use(allowance: Allowance | None, limit: UseLimit, amount: int = 1, *, key: UUID | None = None) -> None:
+    """Record a use if there is an allowance; raise SignUpLimitReached if it does not fit.
+
+    Attempts with the same `key` count once, with their largest amount.
+    """
+    if allowance is None:
         return
+    key = key or uuid4()
     with transaction.atomic():
-        lock_until_commit(f"allowance:{organization.allowance_id}:{limit.kind}")
-        uses = AllowanceUse.objects.filter(allowance=organization.allowance_id, kind=limit.kind)
+        lock_until_commit(f"allowance:{allowance.pk}:{limit.kind}")
+        uses = AllowanceUse.objects.filter(allowance=allowance, kind=limit.kind)
         uses.filter(created_at__lt=timezone.now() - timedelta(days=limit.days)).delete()
-        if uses.aggregate(total=Sum("amount", default=0))["total"] + amount > limit.most:
+        if uses.filter(pk=key, amount__gte=amount).exists():
+            return
+        if uses.exclude(pk=key).aggregate(total=Sum("amount", default=0))["total"] + amount > limit.most:
             raise errors.sign_up_limit_reached(limit.most, limit.what)
-        uses.create(allowance_id=organization.allowance_id, kind=limit.kind, amount=amount)
+        uses.update_or_create(id=key, allowance=allowance, kind=limit.kind, defaults={"amount": amount})
 
 
 def use_storage(organization: Organization, data: bytes) -> None:
     """Record a file that the portal stores, rounded up to whole MiB; raise SignUpLimitReached."""
-    use(organization, UPLOADS, -(-len(data) // 2**20))
+    use(organization.allowance, UPLOADS, -(-len(data) // 2**20))
 
 
 def _check_organization(instance: Organization, **_: Any) -> None:
@@ -101,14 +114,21 @@ def _check_organization(instance: Organization, **_: Any) -> None:
             raise errors.sign_up_limit_reached(ORGANIZATIONS.most, ORGANIZATIONS.what)
 
 
-def _check_row(sender: Any, instance: Any, **_: Any) -> None:
-    if not (instance._state.adding and instance.organization_id and (allowance := instance.organization.allowance_id)):
+def _check_row(instance: Any, **_: Any) -> None:
+    if instance._state.adding:
+        check_room(instance)
+
+
+def check_room(instance: Any) -> None:
+    """Raise SignUpLimitReached unless a row that does not count yet fits. Call it in the transaction that adds it."""
+    if not (instance.organization_id and (allowance := instance.organization.allowance_id)):
         return
-    lock_until_commit(f"allowance:{allowance}:{sender._meta.label}")
-    for limit in ROWS[sender._meta.label]:
+    model = type(instance)
+    for limit in ROWS[model._meta.label]:
         if limit.only_if and not getattr(instance, limit.only_if):
             continue
-        rows = sender.objects.filter(limit.counted, organization__allowance__isnull=False)
+        lock_until_commit(f"allowance:{'all' if limit.is_portal_wide else allowance}:{model._meta.label}")
+        rows = model.objects.filter(limit.counted, organization__allowance__isnull=False)
         if limit.only_if:
             rows = rows.filter(**{limit.only_if: True})
         if not limit.is_portal_wide:

@@ -221,6 +221,8 @@ def _check_not_registered(organization: Organization, record: Kubeconfig, namesp
 def new_cluster(organization: Organization, name: str, **fields: Any) -> Cluster:
     """Create and return the cluster's row; it replaces a failed registration of the same name."""
     failed = Cluster.objects.filter(organization=organization, name=name, state=ClusterState.FAILED)
+    if organization.allowance_id:  # a simulated cluster exists until a removal deletes it, and counts so long
+        failed = failed.filter(practice_id="")
     failed.exclude(services__state="present").update(state=ClusterState.REMOVED)
     cluster = Cluster(organization=organization, name=name, **fields)
     _save_named(cluster)

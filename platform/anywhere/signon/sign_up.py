@@ -175,7 +175,8 @@ def complete(secret: str, name: str, organization: str, password: str) -> Organi
     """Create the account and return its organization; both have sign-up limits unless an administrator invited."""
     lock_until_commit(f"account:{link_of(secret).email}")
     link = link_of(secret)  # it may have been used while waiting
-    person = new_person(link.email, name, password, allowance=None if link.invited_by else Allowance.objects.create())
+    allowance = None if link.invited_by else Allowance.objects.get_or_create(mailbox=_mailbox_of(link.email))[0]
+    person = new_person(link.email, name, password, allowance=allowance)
     write_audit(None, person, "account.sign_up", ("user", person.pk, person.email))
     try:
         return create_organization(person, organization)

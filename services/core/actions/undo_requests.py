@@ -9,6 +9,7 @@ from uuid import UUID
 from django.db import transaction
 from django.db.models import F
 
+from anywhere.accounts import sign_up_limits
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
 from anywhere.clusters.models import ClusterState
@@ -78,6 +79,7 @@ def _bring_back(service: Service) -> Service:
         raise errors.name_taken_since(row.name, taken)
     for check in extensions.OPERATION_CHECKS:  # now, since a stack requests the install of a member only later
         check(row, "install", None)
+    sign_up_limits.check_room(row)
     Service.objects.filter(pk=row.pk).update(
         state=ServiceState.PRESENT, generation=F("generation") + 1, applied_generation=0, release_revision=0,
         delete_data_at=None, reason="Being restored", health_code="", health_since=None,

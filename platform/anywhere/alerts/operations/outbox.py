@@ -312,7 +312,8 @@ def _send(channel: Channel, id_: str, message: Message) -> None:
         raise NotDelivered(UNREADABLE, retryable=True) from None
     try:
         if channel.kind == "email":
-            sign_up_limits.use(channel.organization, sign_up_limits.MAILS, len(channel.settings["to"]))
+            recipients = len(channel.settings["to"])
+            sign_up_limits.use(channel.organization.allowance, sign_up_limits.MAILS, recipients, key=UUID(id_))
         SENDERS[channel.kind].send(Delivery(id_, channel.settings | secrets, message))
     except SignUpLimitReached as error:
         raise NotDelivered(error.detail) from None
