@@ -65,6 +65,7 @@ const price = (since: string, plan = '', per_hour = '1') => ({
   per_memory_hour: '0',
   per_storage_month: '0.1',
   since,
+  notice_until: null,
 })
 
 test('a plan uses its own price, otherwise the general one, and never a future one', () => {

@@ -110,7 +110,7 @@ function LiftDialog({ person, onClose }: Opened): ReactElement {
       onClose={onClose}
       onConfirm={() => lift.mutate(undefined, { onSuccess: onClose })}
     >
-      <p>They and the organizations that they own can then use as much as any other. This cannot be undone.</p>
+      <p>They and the organizations from their sign-up can then use as much as any other. This cannot be undone.</p>
     </ConfirmDialog>
   )
 }

@@ -5,7 +5,7 @@ import { providerTexts } from './texts'
 export interface Need {
   verdict: VerdictName
   text: string
-  page: 'support' | 'installs' | 'packages'
+  page: 'support' | 'customers' | 'packages'
 }
 
 /** The unhealthy services that already have a row: that of an incident, or that of causes on the customer's side. */
@@ -28,7 +28,7 @@ export function needsOf(packages: ProviderPackage[], unanswered: number, listed:
       const text = providerTexts.unhealthy(`${title} ${version}`, failed + degraded, installs)
       const known = listed.filter((service) => service.package === name && service.version === version)
       return failed + degraded > known.length
-        ? [{ verdict: failed > 0 ? 'failed' : 'degraded', text, page: 'installs' }]
+        ? [{ verdict: failed > 0 ? 'failed' : 'degraded', text, page: 'customers' }]
         : []
     }),
   )
