@@ -71,7 +71,7 @@ test('the installs of a week are those of all packages and versions', () => {
 test('unanswered requests and unhealthy versions need the provider', () => {
   expect(needsOf([entry], 2, []).map(({ page, verdict }) => [page, verdict])).toEqual([
     ['support', 'degraded'],
-    ['installs', 'failed'],
+    ['customers', 'failed'],
   ])
   expect(needsOf([{ ...entry, versions: [] }], 0, [])).toEqual([])
 })
