@@ -7,6 +7,7 @@ from datetime import timedelta
 from django.db.models import Count, Prefetch, Q, QuerySet
 from django.utils import timezone
 
+from anywhere.alerts.models import Alert
 from catalog.models import Provider
 from services.core.models import ManagementGrant
 from services.support.models import Incident, IncidentAlert, IncidentUpdate
@@ -25,9 +26,10 @@ def _with_updates(rows: QuerySet[Incident]) -> QuerySet[Incident]:
 def of_provider(provider: Provider, *, only_open: bool = False) -> QuerySet[Incident]:
     """Return a provider's incidents, with the numbers of their services and customers."""
     rows = Incident.objects.filter(IS_OPEN if only_open else Q(), provider=provider)
+    failing = Alert.objects.filter(resolved_at=None, is_failing=True).values("pk")  # one that has flapped stays open
     return _with_updates(rows).annotate(
         services=Count("alerts__grant", distinct=True),
-        failing_services=Count("alerts__grant", distinct=True, filter=Q(alerts__ended_at=None)),
+        failing_services=Count("alerts__grant", distinct=True, filter=Q(alerts__ended_at=None, alerts__alert__in=failing)),
         customers=Count("alerts__grant__organization", distinct=True),
     )
 

@@ -78,7 +78,7 @@ def test_failures_of_one_version_and_cause_are_one_message_an_evaluation_after_t
     on_call.wait(1, seconds=10)
     assert on_call.heard() == ["opened"]
     (incident,) = on_call.incidents()
-    assert (incident["services"], incident["customers"], incident["severity"]) == (2, 2, "critical")
+    assert (incident["failing_services"], incident["customers"], incident["severity"]) == (2, 2, "critical")
     assert len(on_call.client.get(f"{INCIDENTS}{incident['id']}/services/").json()["results"]) == 2
     assert "only for the customer" not in str(list(on_call.vendor.alerts.values()))
 
@@ -133,7 +133,7 @@ def test_a_relapse_right_after_the_resolution_reaches_the_provider(on_call):
     on_call.wait()
     on_call.observe(service, "healthy", "")
     on_call.wait(1, seconds=10)
-    assert on_call.say("resolved") == "resolved"
+    assert (on_call.incidents()[0]["failing_services"], on_call.say("resolved")) == (0, "resolved")
     on_call.observe(service)
     on_call.wait(2, seconds=10)
     assert (on_call.heard(), on_call.incidents()[0]["state"]) == (["opened", "reminder"], "open")
