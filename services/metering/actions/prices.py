@@ -50,11 +50,16 @@ def set_price(package: Package, user: User, plan: str, since: datetime | None, *
 
 
 def remove_price(price: Price, user: User) -> None:
-    """Remove a price that is not in effect yet; raise PriceInEffect if it already is."""
+    """Remove a price that is not in effect yet; raise PriceInEffect if it already is.
+
+    Nobody was told of a rise that this price would have replaced, so its notice starts again.
+    """
     with transaction.atomic():
-        found = Price.objects.select_for_update().get(pk=price.pk)
-        if found.since <= timezone.now():
+        found, now = Price.objects.select_for_update().get(pk=price.pk), timezone.now()
+        if found.since <= now:
             raise errors.price_in_effect()
+        earlier = Price.objects.filter(package=price.package, plan__in=(found.plan, ""), since__lt=found.since)
+        earlier.filter(notice_until__range=(found.since, now + NOTICE)).update(notice_until=now + NOTICE)
         _audit(price.package, user, "package.remove_price", found)
         found.delete()
 

@@ -88,3 +88,16 @@ def test_a_stack_costs_what_its_members_do(owner, db):
     member = factories.stack(db.organization, package=package).services.first()
     changed = estimates.of_change([(member, "small", {"cpu": 1})], is_stack=True)
     assert changed["summary"] == "About 2,190.00 EUR a month, instead of 1,460.00 EUR."
+
+
+def test_a_rise_gets_a_whole_notice_once_its_replacement_is_removed(owner, db):
+    now = timezone.now()
+    factories.price(db.package, since=now - 28 * DAY, notice_until=now + 2 * DAY, per_hour=1000, **ONLY_HOURS)
+    replacement = factories.price(db.package, since=now + DAY, notice_until=now + 2 * DAY, **ONLY_HOURS)
+    record(now)
+    assert list(price_rises([], now)) == []
+    address = f"/api/v1/providers/team/packages/store/prices/{replacement.pk}/"
+    assert factories.client(owner).delete(address).status_code == 204
+    *_, (start, tariff) = selectors.price_list([db.package_id]).schedule(db.package_id, db.plan, db.created_at)
+    assert (tariff.per_hour, (start - now).days) == (1000, 30)
+    assert [alert.code for alert in price_rises([], timezone.now())] == ["price.rising"]
