@@ -84,6 +84,7 @@ class ManagedMonth(models.Model):
 
     grant = models.ForeignKey(ManagementGrant, on_delete=models.CASCADE, related_name="months")
     start = models.DateTimeField()  # of the month
+    until = models.DateTimeField()
     plan = models.CharField(max_length=40, blank=True)
     target = models.FloatField(null=True, blank=True)
     observed_seconds = models.PositiveIntegerField()

@@ -11,22 +11,23 @@ from django.db.models import Case, OuterRef, QuerySet, Subquery, When
 from django.db.models.functions import Coalesce, Least
 
 from services.core.models import ManagementGrant, ManagementOffer, Service, ServiceState, Sighting, Verdict
-from services.core.rules.observing.availability import KINDS, PAUSE
+from services.core.rules.observing.availability import KINDS, PAUSE, UNINSTALLED, UPTIME
 from services.core.selectors import availability
 from services.core.selectors.real_services import is_real
 from services.metering.models import UsageSpan
 from services.metering.rules.service_levels import ServiceLevel
 
 
-def managed_until(end: datetime) -> Least:
+def _managed_until(end: datetime) -> Least:
     """Return when a grant stops counting, at the latest at `end`. An uninstall leaves it open, for an undo."""
-    uninstalled_at = Coalesce("service__operation__finished_at", "service__observed_at", "created_at")
+    uninstalls = Sighting.objects.filter(service=OuterRef("service"), kind=UPTIME, reason=UNINSTALLED).order_by("-at")
+    uninstalled_at = Coalesce(Subquery(uninstalls.values("at")[:1]), "service__observed_at", "created_at")
     return Least("ended_at", Case(When(service__state=ServiceState.UNINSTALLED, then=uninstalled_at)), end)
 
 
 def grants_between(start: datetime, end: datetime) -> QuerySet[ManagementGrant]:
     """Return the grants of real services that were in force at some time in a period."""
-    grants = ManagementGrant.objects.alias(counted_until=managed_until(end))
+    grants = ManagementGrant.objects.alias(counted_until=_managed_until(end))
     return grants.filter(is_real("service"), counted_until__gt=start, created_at__lt=end)
 
 
@@ -42,11 +43,12 @@ def measure_grants(
     last_plan = Coalesce(Subquery(spans.order_by("-start").values("plan")[:1]), "service__plan")
     of_grant = ("pk", "organization", "service", "created_at", "until", "plan", "availability_targets")
     of_service = ("service__observed_at", "service__health_since", "service__verdict")
-    rows = grants.annotate(until=managed_until(end), plan=last_plan).values_list(*of_grant, *of_service)
+    rows = grants.annotate(until=_managed_until(end), plan=last_plan).values_list(*of_grant, *of_service)
     for grant, organization, service, granted_at, until, plan, targets, observed_at, since, verdict in rows:
         last = min(until, down_until.get(service) or observed_at or start)
         measured = availability.of_sightings(sightings[service], (since, verdict), max(start, granted_at), last)
         level = ServiceLevel(
+            until,
             plan,
             targets.get(plan, targets.get(ManagementOffer.OTHER_PLANS)),
             measured.observed_seconds,

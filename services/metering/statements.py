@@ -18,7 +18,7 @@ from services.metering import selectors
 from services.metering.models import ManagedMonth
 from services.metering.rules import bill
 from services.metering.rules.service_levels import ServiceLevel, summary
-from services.metering.service_levels import grants_between, managed_until, measure_grants
+from services.metering.service_levels import grants_between, measure_grants
 
 SUBJECT = ("month", "provider", "organization", "kind", "package", "plan")
 MANAGED = ("service", "managed_from", "managed_until", "availability_percent", "target_percent", "is_target_met")
@@ -61,23 +61,21 @@ def statement(provider: Provider, organization: Organization, month: str) -> dic
         "months": selectors.months_since(services.aggregate(first=Min("created_at"))["first"] or now),
         "is_final": end <= now and not unsaved,
         **selectors.of_customer(provider, organization, month),
-        "services": _managed_lines(levels, start, end),
+        "services": _managed_lines(levels, start),
         "availability": summary(levels.values()),
     }
 
 
-def _managed_lines(levels: dict[Any, ServiceLevel], start: datetime, end: datetime) -> list[dict[str, Any]]:
+def _managed_lines(levels: dict[Any, ServiceLevel], start: datetime) -> list[dict[str, Any]]:
     grants = ManagementGrant.objects.filter(pk__in=levels).order_by("service__name", "created_at", "pk")
-    rows = grants.values(
-        "pk", "created_at", until=managed_until(end), name=F("service__name"), package=F("service__package__name")
-    )
+    rows = grants.values("pk", "created_at", name=F("service__name"), package=F("service__package__name"))
     return [
         {
             "name": row["name"],
             "package": row["package"],
             "plan": levels[row["pk"]].plan,
             "managed_from": max(row["created_at"], start),
-            "managed_until": row["until"],
+            "managed_until": levels[row["pk"]].until,
             "availability": summary([levels[row["pk"]]]),
         }
         for row in rows

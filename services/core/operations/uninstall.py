@@ -29,6 +29,7 @@ from services.core.operations.release import binding_copies, desired_release, ow
 from services.core.operations.release.uninstall_scope import ReleaseObject
 from services.core.operations.volumes import restoring, volumes
 from services.core.rules import undo
+from services.core.rules.observing import availability
 
 DELETION_SECONDS = 180
 _HOOK_FAILED = re.compile(r"resource .*not ready|(pre|post)-delete")  # an uninstall waits for nothing but its hooks
@@ -143,6 +144,8 @@ def _save_uninstalled(
             restorable_until=end if is_restorable else None,
             delete_data_at=end if run.input.get("delete_data_later") else None,
         )  # fmt: skip
+        if service.state == ServiceState.PRESENT:
+            service.sightings.create(kind=availability.UPTIME, reason=availability.UNINSTALLED, at=timezone.now())
         volumes.save(service, kept)
         volumes.remove(service, {volume.name for volume in _saved_volumes(run)} - {volume.name for volume in kept})
         if not is_restorable:

@@ -36,6 +36,7 @@ class Migration(migrations.Migration):
                     ),
                 ),
                 ("start", models.DateTimeField()),
+                ("until", models.DateTimeField()),
                 ("plan", models.CharField(blank=True, max_length=40)),
                 ("target", models.FloatField(blank=True, null=True)),
                 ("observed_seconds", models.PositiveIntegerField()),

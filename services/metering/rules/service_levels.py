@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from datetime import datetime
 from decimal import Decimal
 from typing import Any, NamedTuple
 
@@ -12,6 +13,7 @@ from services.core.rules.observing.availability import Availability
 class ServiceLevel(NamedTuple):
     """What was measured of one service in a period."""
 
+    until: datetime  # the end of the period, or that of the management within it
     plan: str
     target: float | None
     observed_seconds: int

@@ -117,9 +117,23 @@ def test_a_customer_with_an_incident_comes_first_with_the_downtime_of_the_servic
 
 def test_a_service_is_managed_only_until_its_uninstall(beta, web):
     grant = factories.grant(running(beta, web, "db"), created_at=at(1))
-    uninstall = factories.operation(beta, "uninstall", state="succeeded", finished_at=at(11))
-    Service.objects.update(state="uninstalled", operation=uninstall)
+    grant.service.sightings.create(kind="uptime", reason="uninstalled", at=at(11))
+    deletion_of_data = factories.operation(beta, "uninstall", state="succeeded", finished_at=at(25))
+    Service.objects.update(state="uninstalled", operation=deletion_of_data)
     delete_old_history(timezone.now())
-    [line] = client_of(beta).get(OWN + MONTH).json()["services"]
+    final = client_of(beta).get(OWN + MONTH).json()
+    [line] = final["services"]
     assert datetime.fromisoformat(line["managed_until"]) == at(11)
+    Service.objects.update(state="present")
+    assert client_of(beta).get(OWN + MONTH).json() == final
     assert list(grant.months.values_list("start", "observed_seconds")) == [(at(1), 10 * 86400)]
+
+
+def test_the_time_between_an_uninstall_and_its_undo_is_no_downtime(beta, web):
+    service = running(beta, web, "db")
+    factories.grant(service, created_at=at(1))
+    history = {10: ("health", "failed"), 11: ("uptime", "uninstalled"), 20: ("uptime", "not_serving")}
+    for day, (kind, state) in (history | {21: ("health", "healthy")}).items():
+        service.sightings.create(kind=kind, reason=state, at=at(day))
+    measured = client_of(beta).get(OWN + MONTH).json()["availability"]
+    assert (measured["observed_seconds"], measured["down_seconds"]) == (20 * 86400, 86400)

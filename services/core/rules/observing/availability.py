@@ -16,7 +16,7 @@ DAYS = 30
 UPTIME = "uptime"  # the kind of the sightings that only availability reads
 PAUSE = "pause"  # the kind of a pause's sighting; its `count` is the seconds
 KINDS = ("health", UPTIME)
-SERVING, NOT_SERVING = "serving", "not_serving"
+SERVING, NOT_SERVING, UNINSTALLED = "serving", "not_serving", "uninstalled"
 UP, DOWN = ("healthy", "degraded", SERVING), ("failed", NOT_SERVING)
 Span = tuple[datetime, datetime]
 
@@ -43,8 +43,8 @@ def measure(
 ) -> Availability:
     """Return the availability between two times; `changes` are (time, state), oldest first.
 
-    Waiting for the first pod after an install or a suspension is not downtime. An outage lasts until the service is
-    seen up again.
+    Waiting for the first pod after an install, a suspension or an undone uninstall is not downtime. An outage lasts
+    until the service is seen up again.
     """
     periods = groupby(_counted(changes, start, end, disjoint(pauses)), key=lambda period: period[0])
     runs = [(is_down, sum(length.total_seconds() for _, length in group)) for is_down, group in periods]
@@ -60,7 +60,7 @@ def _counted(
     is_starting = True
     for (changed_at, state), (replaced_at, _) in pairwise([*changes, (end, "")]):
         since, until = max(changed_at, start), min(replaced_at, end)
-        is_starting = state == "suspended" or (is_starting and state not in (*UP, "failed"))
+        is_starting = state in ("suspended", UNINSTALLED) or (is_starting and state not in (*UP, "failed"))
         if state in UP:
             for paused_at, resumed_at in pauses:
                 first, last = max(paused_at, since), min(resumed_at, until)

@@ -56,6 +56,7 @@ def test_a_service_comes_back_as_it_was_and_its_data_is_no_longer_due(world):
     back = Service.objects.get()
     assert (back.state, back.data_kept, back.kept_secrets, back.revisions.count()) == ("present", [], None, 2)
     assert CLAIM in world.cell.objects and not Volume.objects.exists()
+    assert back.sightings.get(kind="uptime").reason == "uninstalled"
     with pytest.raises(errors.NotRestorable):
         restore(world, service)
 
