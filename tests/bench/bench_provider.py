@@ -20,12 +20,18 @@ from tests.support import receivers
 CUSTOMERS, EACH, FAILING_EACH, ROUNDS = 500, 20, 2, 9
 GOAL = 2.0
 EVALUATIONS, EVALUATION_SECONDS = 7, 10.0
-PARTS = {
-    "Who needs the provider": ("incidents/?open=true", "managed/?limit=100"),
-    "Packages and trends of the dashboard": ("packages/", "adoption/", "trends/"),
-    "Customers of the dashboard": ("customers/",),
+PAGES = {
+    "A provider's overview": (
+        "incidents/?open=true",
+        "managed/?limit=100",
+        "packages/",
+        "adoption/",
+        "trends/",
+        "rollouts/",
+    ),
+    "A provider's customers": ("customers/",),
 }
-DASHBOARD = [path for paths in PARTS.values() for path in paths]
+DASHBOARD = [path for paths in PAGES.values() for path in paths]
 SERVICES = ("services/summaries/", "services/totals/")
 
 
@@ -155,7 +161,7 @@ def _measure() -> Iterator[Result]:
     rounds = [{path: caller.milliseconds([path]) for path, caller in callers.items()} for _ in range(ROUNDS)]
     medians = {path: statistics.median(times[path] for times in rounds) for path in callers}
     peer = sum(medians[path] for path in SERVICES)
-    for name, paths in PARTS.items():
+    for name, paths in PAGES.items():
         ours = sum(medians[path] for path in paths)
         parts = ", ".join(f"{path.partition('?')[0]} {medians[path]:.0f} ms" for path in (*paths, *SERVICES))
         yield Result(name, ours, peer, "ms", f"≤ {GOAL:g} times the list", ours <= GOAL * peer, parts)
