@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import Any
+from uuid import uuid4
 
 from django.contrib.postgres.functions import RandomUUID
 from django.contrib.postgres.indexes import BrinIndex
@@ -343,6 +344,7 @@ class ManagementGrant(Row):
     window = models.JSONField(null=True, blank=True)  # {days, from, to, time_zone}
     ended_at = models.DateTimeField(null=True, blank=True, db_index=True)
     provider_reason = models.CharField(max_length=500, blank=True)  # if the provider has ended it
+    origin = models.UUIDField(default=uuid4, db_index=True)  # the same in the grants of a service's successors
 
     INHERITANCE = Inheritance(TAKEOVERS, by="services.core.actions.grants.hand_over")
 

@@ -18,6 +18,7 @@ from anywhere.lib import redact
 from services.core.rules.network import connection
 from services.core.rules.observing import probes
 from services.core.rules.procedures import suspension
+from services.core.rules.providers.causes import INSTALL_FAILED
 from services.watcher.full_volumes import FullVolumes
 from services.watcher.heartbeats import Heartbeats
 from services.watcher.object_cache import CachedObjects, ObjectCache, WatchedService
@@ -113,7 +114,7 @@ def failed_install(wanted: WatchedService) -> Health | None:
     """Return the health of a service whose install failed before anything was installed; None for other services."""
     if wanted.applied or not wanted.failure:
         return None
-    return Health(FAILED, "release.install_failed", f"It was not installed: {wanted.failure}")
+    return Health(FAILED, "release.install_failed", f"{INSTALL_FAILED}: {wanted.failure}")
 
 
 def _observe(

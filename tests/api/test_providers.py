@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
+import socket
+from base64 import b64encode
+
 import pytest
 from django.db import transaction
 from django.utils import timezone
 
-from anywhere.clusters.models import Cluster
+from anywhere.accounts.models import Allowance, Organization
+from anywhere.clusters.models import Cluster, Credential
 from anywhere.operations.errors import cancelled_document
+from anywhere.signon.models import SignUpSettings
 from catalog.models import Provider
 from services.core.models import ManagementGrant, Service
 from services.support.models import SupportRequest
@@ -15,10 +20,11 @@ from tests.api.cases import CASES, OWN
 from tests.api.routes import address
 from tests.api.scopes import SCOPES, cases_of
 from tests.support import factories
+from tests.support.fakes import FAKES
 
 pytestmark = pytest.mark.ci
 PLANTED = {f"planted-{what}" for what in ("value", "password", "error", "cluster", "neighbour", "label", "summary")}
-PLANTED |= {"owner@example.com", "192.0.2.10"}
+PLANTED |= {"planted-reason", "owner@example.com", "192.0.2.10"}
 MANAGED = "managed-orders"
 OF_THE_GRANT = {case for case in CASES if "<uuid:grant>" in case[0]}
 OF_THE_CUSTOMER = {
@@ -27,7 +33,25 @@ OF_THE_CUSTOMER = {
 
 
 @pytest.fixture
-def engineer(world):
+def binding(world, monkeypatch):
+    """Put the service's password into its cluster in memory. What the portal reads without gateways is refused."""
+    service = Service.objects.get(pk=world.names["service"])
+    Service.objects.filter(pk=service.pk).update(binding={"secret": "orders-binding"})
+    credential = Credential(cluster=service.cluster, purpose="portal", kind="token")
+    metadata = {"name": "orders-binding", "namespace": service.namespace}
+    data = {"password": b64encode(b"planted-password").decode()}
+    monkeypatch.setattr(FAKES, "clusters", {})
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        server = f"https://127.0.0.1:{closed.getsockname()[1]}"
+        credential.secret = {"server": server, "token": "token"}
+        credential.save(force_insert=True)
+        FAKES.cluster(server).put({"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "data": data})
+        yield
+
+
+@pytest.fixture
+def engineer(world, binding):
     """Return the owner of another organization, which has become the provider and manages the world's service."""
     engineer, owner = factories.user(), world.people["owner"]
     provider = Provider.objects.get(slug=world.names["provider"])
@@ -50,7 +74,10 @@ def engineer(world):
         finished_at=timezone.now(),
         error=cancelled_document("planted-error", "planted-value is not allowed", "", code="chart.refused"),
     )
+    service.reason = "It was not installed: planted-reason"
     service.save()
+    service.sightings.create(kind="health", reason="failed", message=service.reason, at=timezone.now())
+    SignUpSettings.objects.create(is_catalog_public=True)
     service.revisions.update(values=service.values, requested_by=owner)
     Cluster.objects.filter(pk=service.cluster_id).update(name="planted-cluster")
     factories.service(service.organization, "planted-neighbour", package=service.package, cluster=service.cluster)
@@ -75,7 +102,7 @@ def sweep(world, person):
 
 
 def test_the_customer_reads_what_is_planted(world, engineer):
-    assert sweep(world, world.people["owner"])[1].keys() >= PLANTED - {"planted-password"}
+    assert sweep(world, world.people["owner"])[1].keys() >= PLANTED
 
 
 def test_a_managing_provider_learns_the_name_of_its_service_and_uses_no_route_of_the_customer(world, engineer):
@@ -91,7 +118,13 @@ def test_a_former_provider_keeps_only_its_statements(world, engineer):
     assert (leaks, cases & (OF_THE_CUSTOMER | OF_THE_GRANT)) == ({}, set())
 
 
-@pytest.mark.parametrize("caller", ["stranger", "nobody"])
+def new_stranger():
+    person = factories.user(allowance=Allowance.objects.create())
+    Organization.objects.filter(pk=factories.organization(owner=person).pk).update(allowance=person.allowance)
+    return person
+
+
+@pytest.mark.parametrize("caller", [new_stranger, lambda: None], ids=["a new stranger", "nobody"])
 def test_others_read_nothing(world, engineer, caller):
-    cases, leaks = sweep(world, world.people.get(caller))
+    cases, leaks = sweep(world, caller())
     assert (leaks, cases & cases_of(*SCOPES, OWN)) == ({}, set())

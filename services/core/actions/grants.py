@@ -96,10 +96,13 @@ def end_management(service: Service, user: User | None, provider_reason: str = "
 def _take_back_unapplied_change(grant: ManagementGrant) -> None:
     """Drop a provider's change that has not reached the cluster, or the customer's next change would apply it."""
     service = Service.objects.get(pk=grant.service_id)
-    own = Operation.objects.filter(pk__in=grant.actions.filter(operation=service.operation_id).values("operation"))
-    operation = own.select_for_update().exclude(state__in=(*LEASED, State.SUCCEEDED)).first()
-    applied = service.revisions.order_by("-number").first()
-    if operation is None or applied is None or not operation.changes or operation.memory.get("checked"):
+    own = Operation.objects.filter(pk__in=grant.actions.values("operation"))
+    last = own.filter(pk=service.operation_id).exclude(state__in=(*LEASED, State.SUCCEEDED))
+    operation, applied = last.select_for_update().first(), service.revisions.order_by("-number").first()
+    if operation is None or applied is None:
+        return
+    attempts = [operation, *own.filter(subject_type="service", created_at__gt=applied.created_at)]  # with retries
+    if not any(attempt.changes for attempt in attempts) or any(attempt.memory.get("checked") for attempt in attempts):
         return
     if operation.state == State.QUEUED:
         cancel(operation)
@@ -122,10 +125,12 @@ def hand_over(original: Service, heir: Service, occasion: Occasion) -> None:
     _lock(original)
     if (grant := grant_of(original)) is None or heir.package.provider_id != grant.provider_id:
         return
-    columns = (*LIMITS, "availability_targets", "organization_id", "provider_id", "granted_by_id")
+    columns = (*LIMITS, "availability_targets", "origin", "organization_id", "provider_id", "granted_by_id")
     same = {name: getattr(grant, name) for name in columns}
     ManagementGrant.objects.get_or_create(service=heir, ended_at=None, defaults=same)
     ManagementGrant.objects.filter(pk=grant.pk).update(ended_at=timezone.now())
+    detail = {"provider": grant.provider.slug, "inherited_from": str(original.pk)}
+    write_audit(heir.organization, None, "service.grant_management", heir, detail)
     _announce(grant)
 
 

@@ -34,6 +34,7 @@ class Migration(migrations.Migration):
                 ("window", models.JSONField(blank=True, null=True)),
                 ("ended_at", models.DateTimeField(blank=True, db_index=True, null=True)),
                 ("provider_reason", models.CharField(blank=True, max_length=500)),
+                ("origin", models.UUIDField(db_index=True, default=uuid.uuid4)),
                 (
                     "granted_by",
                     models.ForeignKey(

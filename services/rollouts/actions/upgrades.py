@@ -18,6 +18,7 @@ from services.core.actions import grants
 from services.core.actions.service_requests import UPKEEP_SUBJECT, request_change, request_rollback
 from services.core.models import ProviderAction, Revision, Service, ServiceState, Verdict
 from services.core.selectors.grants import grant_of
+from services.core.selectors.holds import is_held
 from services.rollouts import selectors
 from services.rollouts.actions import policy_updates, update_steps
 from services.rollouts.models import Offer, OfferState, Rollout, UpdateChoice
@@ -28,7 +29,7 @@ PERMISSIONS_LOST = "rollout.rights_lost"
 STARTER_PERMISSIONS_LOST = "rollout.starter_rights_lost"
 NEEDS_APPROVAL = "rollout.needs_approval"
 NOT_PERMITTED = (PERMISSIONS_LOST, STARTER_PERMISSIONS_LOST, NEEDS_APPROVAL)
-SUBJECTS = ("service", UPKEEP_SUBJECT, "backups", "access")  # of the operations that work on a service
+SUBJECTS = ("service", UPKEEP_SUBJECT, "backups", "access", "import")  # of the operations that work on a service
 
 
 def begin(offer: Offer, rollout: Rollout) -> None:
@@ -150,7 +151,7 @@ def _locked(offer: Offer) -> Service:
 
 def _can_upgrade(service: Service, rollout: Rollout) -> bool:
     """Return whether the locked service is running, idle, and still on an older version."""
-    if service.state != ServiceState.PRESENT or service.suspension:
+    if service.state != ServiceState.PRESENT or service.suspension or is_held(service, "updates"):
         return False
     is_busy = Operation.objects.filter(subject_type__in=SUBJECTS, subject_id=service.pk, state__in=ACTIVE).exists()
     return not is_busy and service.version.position < rollout.version.position

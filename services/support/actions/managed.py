@@ -26,6 +26,7 @@ from services.core.errors import service_suspended
 from services.core.models import ManagementGrant, ProviderAction, Service
 from services.core.selectors import service_details
 from services.core.selectors.grants import active
+from services.core.selectors.holds import is_held
 from services.healing.actions import request_repair
 from services.rollouts.rules import windows
 from services.rollouts.selectors import maintenance_window
@@ -154,6 +155,8 @@ def _check_customer_is_idle(service: Service) -> None:
     """Refuse what would supersede or undo a request of the customer."""
     if service.suspension:
         raise service_suspended(service.name)
+    if is_held(service, "healing" if managed.needs_repair(service) else "updates"):
+        raise errors.customer_is_busy("a move, or a change of its stack")
     if (last := service.operation) is None:
         return
     is_customers = not last.policy and not ProviderAction.objects.filter(operation=last).exists()

@@ -19,6 +19,7 @@ from services.core.api.serializers.details import AvailabilityOut
 from services.core.api.serializers.observing import ProcedureOut
 from services.core.models import ManagementGrant, ProviderAction, Verdict
 from services.core.rules.providers import causes
+from services.core.selectors.attention import NOT_INSTALLED
 from services.core.selectors.availability import availability
 from services.rollouts.api.serializers import UpdateWindowIn, UpdateWindowOut
 from services.support.actions.managed import ACTIONS, NAMES
@@ -199,6 +200,8 @@ def _cause(grant: ManagementGrant) -> str:
     service = grant.service
     if service.cluster.reachable is False:
         return "cluster.unreachable"
+    if service.health_code == NOT_INSTALLED and service.operation and service.operation.error:
+        return str(service.operation.error.get("code", NOT_INSTALLED))
     return service.health_code if service.verdict in UNHEALTHY else ""
 
 

@@ -18,6 +18,7 @@ from services.core import access as services
 from services.core.api.serializers.observing import ObjectsOut, ServiceEventOut
 from services.core.live.pods import LogTarget
 from services.core.models import Service, Verdict
+from services.core.rules.providers.causes import without_install_error
 from services.core.selectors import service_details
 from services.logs.api.views import LogsOut, read_page
 from services.logs.live.reader import LogRequest
@@ -103,11 +104,15 @@ class ShownServiceOut(Out):
     version = serializers.CharField(source="version.version")
     plan = serializers.CharField()
     verdict = serializers.ChoiceField(choices=Verdict.choices)
-    reason = serializers.CharField()
+    reason = serializers.SerializerMethodField()
     since = serializers.DateTimeField(source="health_since", allow_null=True)
     kubernetes = serializers.SerializerMethodField()
     objects = serializers.SerializerMethodField()
     events = serializers.SerializerMethodField()
+
+    def get_reason(self, service: Any) -> str:
+        """Return the reason of its verdict."""
+        return without_install_error(service.reason)
 
     def get_kubernetes(self, service: Any) -> str:
         """Return the Kubernetes version of the service's cluster."""

@@ -29,7 +29,9 @@ def of_provider(provider: Provider, *, only_open: bool = False) -> QuerySet[Inci
     failing = Alert.objects.filter(resolved_at=None, is_failing=True).values("pk")  # one that has flapped stays open
     return _with_updates(rows).annotate(
         services=Count("alerts__grant", distinct=True),
-        failing_services=Count("alerts__grant", distinct=True, filter=Q(alerts__ended_at=None, alerts__alert__in=failing)),
+        failing_services=Count(
+            "alerts__grant", distinct=True, filter=Q(alerts__ended_at=None, alerts__alert__in=failing)
+        ),
         customers=Count("alerts__grant__organization", distinct=True),
     )
 
@@ -37,7 +39,7 @@ def of_provider(provider: Provider, *, only_open: bool = False) -> QuerySet[Inci
 def of_grant(grant: ManagementGrant) -> list[IncidentAlert]:
     """Return the newest alert of the service in each of its current and recent incidents, newest first."""
     is_recent = Q(ended_at=None) | Q(ended_at__gt=timezone.now() - SHOWN_FOR)
-    rows = IncidentAlert.objects.filter(is_recent, grant=grant)
+    rows = IncidentAlert.objects.filter(is_recent, grant__origin=grant.origin)
     newest = rows.order_by("incident", "-created_at").distinct("incident").values("pk")
     incidents = Prefetch("incident", _with_updates(Incident.objects.all()))
     rows = IncidentAlert.objects.filter(pk__in=newest).prefetch_related(incidents)

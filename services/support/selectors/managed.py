@@ -48,9 +48,11 @@ def managed_services(provider: Provider, organization: str = "", name: str = "")
     if name:
         rows = rows.filter(service__name=name)
     of_service = ("name", "plan", "verdict", "health_code", "health_since", "package__name", "package__title")
-    of_others = ("version__version", "cluster__is_practice", "cluster__reachable")
+    of_others = ("version__version", "cluster__is_practice", "cluster__reachable", "operation__error")
     return (
-        rows.select_related("organization", "service__package", "service__version", "service__cluster")
+        rows.select_related(
+            "organization", *(f"service__{row}" for row in ("package", "version", "cluster", "operation"))
+        )
         .only(
             "created_at",
             "organization__slug",
@@ -62,9 +64,9 @@ def managed_services(provider: Provider, organization: str = "", name: str = "")
 
 
 def recent_actions(grant: ManagementGrant) -> list[ProviderAction]:
-    """Return what the provider did last under this grant, newest first."""
-    rows = grant.actions.select_related("actor", "operation").defer("operation__input_blob")
-    return list(rows.order_by("-created_at")[:MAX_ACTIONS])
+    """Return what the provider did last under this grant and its predecessors, newest first."""
+    rows = ProviderAction.objects.filter(grant__origin=grant.origin).select_related("actor", "operation")
+    return list(rows.defer("operation__input_blob").order_by("-created_at")[:MAX_ACTIONS])
 
 
 def newer_versions(service: Service) -> tuple[list[str], list[str]]:

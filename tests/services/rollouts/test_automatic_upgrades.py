@@ -211,3 +211,15 @@ def test_simulated_and_scratch_services_count_nowhere():
     assert provider_packages.provider_packages(provider, [world.package])[0]["installs"] == 1
     installs = factories.client(world.publisher).get(f"/api/v1/providers/{provider.slug}/installs/").json()
     assert sorted(install["is_simulated"] for install in installs["results"]) == [False, True]
+
+
+def test_a_rollout_waits_for_a_move(managed):
+    (service,) = managed.services
+    move = factories.operation(service.organization, "move", state="running")
+    move.input = {"services": [{"id": str(service.pk)}], "cluster": str(service.cluster_id)}
+    move.save()
+    rollout = managed.turn(managed.start(100), lambda *_: None, 3)
+    assert upgraded() == set()
+    Operation.objects.filter(pk=move.pk).update(state="failed")
+    managed.turn(rollout, succeed, 3)
+    assert upgraded() == {service}

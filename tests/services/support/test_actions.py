@@ -139,6 +139,22 @@ def test_it_neither_supersedes_the_customer_nor_resumes_a_service(managed):
     assert managed.act("retry") == "service.suspended"
 
 
+def test_it_undoes_no_change_of_a_stack_that_has_yet_to_reach_the_service(managed):
+    change = factories.operation(managed.world.organization, "change_stack", state="running")
+    stack = factories.stack(managed.world.organization, cluster=managed.db.cluster, operation=change)
+    Service.objects.filter(pk=managed.db.pk).update(stack=stack, member="third", values={"note": "required"})
+    assert managed.act("rollback") == REFUSED
+
+
+def test_during_a_move_it_only_repairs(managed):
+    move = factories.operation(managed.world.organization, "move", state="running")
+    move.input = {"services": [{"id": str(managed.db.pk)}], "cluster": str(managed.db.cluster_id)}
+    move.save()
+    assert managed.act("retry") == REFUSED
+    Service.objects.update(verdict="failed")
+    assert managed.act("retry") == "succeeded"
+
+
 @pytest.mark.parametrize(
     "take_away",
     [
@@ -211,6 +227,14 @@ def test_the_queued_update_of_a_former_provider_is_not_applied_with_the_customer
     assert managed.customer.delete(managed.settings).status_code == 204
     assert (work(managed.world.change(managed.db, values={"note": "ours"})), version()) == ("succeeded", "1.0.0")
     assert len({values["auth"]["password"] for values in managed.world.cell.applied}) == 1
+
+
+def test_the_retried_update_of_a_former_provider_is_dropped_if_it_never_passed_its_checks(managed):
+    managed.publish("1.1.0")
+    Operation.objects.filter(pk=managed.request("update")["operation"]).update(state="failed")
+    assert managed.request("retry")["state"] == "queued"
+    assert managed.customer.delete(managed.settings).status_code == 204
+    assert version() == "1.0.0"
 
 
 def test_a_prerelease_or_a_staged_version_is_installed_only_by_name(managed):

@@ -5,9 +5,12 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
+from anywhere.accounts.models import AuditEntry
 from anywhere.alerts.models import Alert, Evaluation, NoticeEntry
 from anywhere.alerts.operations.evaluate import evaluate
 from anywhere.clusters.models import Cluster
+from anywhere.lib.inheritance import Occasion
+from services.core.actions.grants import hand_over
 from services.core.models import Service
 from services.core.rules.providers.causes import customer_side_note
 from tests.support import factories
@@ -139,7 +142,9 @@ def test_a_relapse_right_after_the_resolution_reaches_the_provider(on_call):
     assert (on_call.heard(), on_call.incidents()[0]["state"]) == (["opened", "reminder"], "open")
 
 
-@pytest.mark.parametrize(("cause", "heard"), [("chart.bad_manifest", ["opened"]), ("capacity.memory", [])])
+@pytest.mark.parametrize(
+    ("cause", "heard"), [("chart.bad_manifest", ["opened"]), ("capacity.memory", []), ("preflight.no_room", [])]
+)
 def test_a_failed_install_alerts_whoever_can_remove_its_cause(on_call, cause, heard):
     chosen, own = on_call.service(), on_call.service(False)
     Service.objects.update(operation=factories.operation(own.organization, state="failed", error={"code": cause}))
@@ -147,6 +152,8 @@ def test_a_failed_install_alerts_whoever_can_remove_its_cause(on_call, cause, he
         on_call.observe(service, code="release.install_failed")
     on_call.wait()
     assert (on_call.heard(), Alert.objects.get(source="health").service_id) == (heard, chosen.pk)
+    (listed,) = on_call.client.get("/api/v1/providers/vendor/managed/").json()["results"]
+    assert listed["is_on_customer_side"] == bool(grant_of(chosen)["note"]) == (not heard)
 
 
 def test_a_cause_in_the_customers_cluster_goes_to_the_customer_and_says_so(on_call):
@@ -169,6 +176,17 @@ def test_a_provider_that_stops_managing_is_off_call_and_the_customer_is_told(on_
     on_call.wait()
     assert on_call.heard() == ["opened", "resolved"]
     assert service.organization.alerts.get(code="management.ended", state="open").detail == "Unpaid."
+
+
+def test_the_incidents_of_a_service_follow_it_to_its_successor(on_call):
+    on_call.observe(service := on_call.service())
+    on_call.wait()
+    heir = factories.service(service.organization, package=service.package)
+    hand_over(service, heir, Occasion.MOVE_INSTALL)
+    on_call.say("update", "We have found the cause.")
+    (incident,) = grant_of(heir)["incidents"]
+    assert incident["updates"][0]["text"] == "We have found the cause."
+    assert AuditEntry.objects.filter(action="service.grant_management", subject_id=heir.pk).exists()
 
 
 def test_every_support_message_notifies_the_other_side(on_call):

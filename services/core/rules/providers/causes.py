@@ -35,6 +35,9 @@ TITLES = {
     "placement.rules": "No node fits the placement rules",
     "placement.taint": "The nodes do not accept the pods (taints)",
     "placement.volume_elsewhere": "The volume is on another node or in another zone",
+    "preflight.no_room": "No node has enough free capacity",
+    "preflight.pod_too_large": "No node is large enough",
+    "preflight.quota": "A quota of the namespace is used up",
     "quota.exceeded": "A quota of the namespace is used up",
     "release.busy": "Another change of the release was in progress",
     "release.install_failed": "Its install failed",
@@ -91,6 +94,7 @@ AREAS = {
     "workload": "The pods did not become ready",
 }
 OTHER = "Another cause"
+INSTALL_FAILED = "It was not installed"  # begins the reason of such a service, before the title of the error
 UPKEEP_CODES = ("backup.failing", "upkeep.overdue")  # alerts for a managing provider, besides those about health
 CUSTOMER_SIDE = (  # the starts of codes
     "capacity.",
@@ -102,6 +106,23 @@ CUSTOMER_SIDE = (  # the starts of codes
     "pod.no_sandbox",
     "pod.node_lost",
     "policy.webhook_away",
+    "preflight.architecture",
+    "preflight.binding_missing",
+    "preflight.certificate_missing",
+    "preflight.forbidden",
+    "preflight.gateway_",
+    "preflight.host_taken",
+    "preflight.ingress_class_missing",
+    "preflight.issuer_missing",
+    "preflight.limit_range",
+    "preflight.name_taken",
+    "preflight.namespace_",
+    "preflight.no_",
+    "preflight.object_exists",
+    "preflight.pod_too_large",
+    "preflight.quota",
+    "preflight.storage_class_missing",
+    "preflight.version",
     "quota.",
     "storage.attach_failed",
     "storage.cannot_grow",
@@ -116,6 +137,12 @@ def title_of(code: str) -> str:
     if code.startswith("rule."):  # the name is the package's own
         return f"The alert rule {code.removeprefix('rule.')} fires"
     return TITLES.get(code) or AREAS.get(code.partition(".")[0], OTHER)
+
+
+def without_install_error(text: str) -> str:
+    """Return a text that ends with the reason of a verdict, as a provider may read it."""
+    before, found, _ = text.partition(INSTALL_FAILED)
+    return f"{before}{found}." if found else text
 
 
 def is_on_customer_side(code: str) -> bool:
