@@ -14,7 +14,7 @@ from anywhere.clusters.models import Cluster, ClusterState
 from anywhere.operations.models import Operation, State
 from catalog.models import Provider
 from services.core.models import Service, ServiceState
-from services.core.selectors.provider_installs import WEEKS
+from services.core.selectors.provider_adoption import WEEKS
 from services.metering.selectors import provider_spans
 from services.support.models import SupportMessage, SupportRequest
 

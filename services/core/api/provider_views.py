@@ -13,7 +13,7 @@ from anywhere.lib.api.views import ApiRequest, ApiView
 from catalog import access as catalog
 from catalog.models import VersionState
 from services.core.models import Service, Verdict
-from services.core.selectors import provider_installs
+from services.core.selectors import provider_adoption, provider_installs
 
 
 class ProviderInstallOut(Out):
@@ -100,4 +100,4 @@ class ProviderAdoption(ApiView):
     def get(self, request: ApiRequest, slug: str) -> Response:
         """Return for each package how many services have the newest version, and all versions in the last 12 weeks."""
         provider = catalog.get_provider(request.user, slug)
-        return self.show(AdoptionListOut, {"results": provider_installs.adoption(provider)})
+        return self.show(AdoptionListOut, {"results": provider_adoption.adoption(provider)})

@@ -6,26 +6,18 @@ It does not see names of services, namespaces, clusters and people, nor values, 
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from datetime import datetime, timedelta
-from typing import Any
+from collections.abc import Iterator
 
-from django.db.models import Case, F, Max, Q, QuerySet, When, Window
+from django.db.models import F, QuerySet
 from django.db.models.fields.json import KeyTextTransform
-from django.db.models.functions import RowNumber
-from django.utils import timezone
 
 from anywhere.kubernetes.health.verdicts import UNHEALTHY
 from anywhere.lib import csv_text
 from anywhere.lib.times import format_time
-from anywhere.operations.models import Operation
-from catalog.models import Package, Provider, Version, VersionState
-from services.core.models import Revision, Service
+from catalog.models import Provider, VersionState
+from services.core.models import Service
 from services.core.rules.providers.causes import title_of
-from services.core.rules.providers.version_history import versions_at
-from services.core.selectors.provider_counts import is_counted
 
-WEEKS = 12
 MAX_EXPORTED = 50_000
 HEADER = (
     "organization", "package", "version", "version_state", "newest", "health", "cause", "since", "cloud",
@@ -76,65 +68,3 @@ def _rows(found: QuerySet[Service]) -> Iterator[tuple[object, ...]]:
             row.organization.slug, row.package.name, row.version.version, row.version.state, newest, row.verdict,
             cause(row), since, row.cloud or "", created, "yes" if row.is_simulated else "no",  # type: ignore[attr-defined]
         )  # fmt: skip
-
-
-def adoption(provider: Provider) -> list[dict[str, Any]]:
-    """Return [{package, newest, on_newest, installs, weeks}]: who has the newest version, and the versions by week."""
-    now = timezone.now()
-    moments = [now - timedelta(weeks=back) for back in range(WEEKS - 1, -1, -1)]
-    packages = provider.packages.select_related("latest").only("provider", "name", "latest__version").order_by("name")
-    staged = Version.objects.filter(package__provider=provider, is_staged=True, state=VersionState.LISTED)
-    rolled_out = dict(staged.order_by("position").values_list("package", "version"))
-    ended = dict(_uninstalled(provider, at__gt=moments[0]))
-    changes: dict[Any, list[tuple[Any, str, datetime]]] = {}
-    for package, service, version, when in applied(provider, moments):
-        changes.setdefault(package, []).append((service, version, when))
-    return [
-        _adoption_of(package, rolled_out.get(package.pk, ""), moments, changes.get(package.pk, []), ended)
-        for package in packages
-    ]
-
-
-def applied(provider: Provider, moments: Sequence[datetime]) -> QuerySet[Revision, tuple[Any, Any, str, datetime]]:
-    """Return (package, service, version, when) of each service's last change before each moment, oldest first.
-
-    Services uninstalled before the first moment are left out.
-    """
-    gone = _uninstalled(provider, at__lte=moments[0]).values("subject_id")
-    week = Case(*(When(created_at__lte=moment, then=number) for number, moment in enumerate(moments)))
-    return (
-        Revision.objects.filter(service__package__provider=provider, created_at__lte=moments[-1])
-        .filter(is_counted("service__"))
-        .exclude(status="failed")
-        .exclude(service__in=gone)
-        .exclude(Q(service__state="scratch") | Q(kind="recover"))
-        .annotate(place=Window(RowNumber(), partition_by=[F("service"), week], order_by="-created_at"))
-        .filter(place=1)
-        .order_by("created_at")
-        .values_list("service__package", "service", "version__version", "created_at")
-    )
-
-
-def _uninstalled(provider: Provider, **when: datetime) -> QuerySet[Operation, Any]:
-    """Return (service, at) of the uninstalled services that match a time filter such as `at__gt=moment`."""
-    gone = Service.objects.filter(package__provider=provider, state="uninstalled").values("pk")
-    rows = Operation.objects.filter(kind="uninstall", subject_id__in=gone, state="succeeded")
-    return rows.order_by().values_list("subject_id").annotate(at=Max("finished_at")).filter(**when)
-
-
-def _adoption_of(
-    package: Package,
-    rolled_out: str,
-    moments: Sequence[datetime],
-    changes: Iterable[tuple[Any, str, datetime]],
-    ended: Mapping[Any, datetime],
-) -> dict[str, Any]:
-    weeks = versions_at(moments, changes, ended)
-    newest = rolled_out or (package.latest.version if package.latest else "")
-    return {
-        "package": package.name,
-        "newest": newest,
-        "on_newest": weeks[-1].get(newest, 0),
-        "installs": sum(weeks[-1].values()),
-        "weeks": [{"at": at, "versions": versions} for at, versions in zip(moments, weeks, strict=True)],
-    }

@@ -14,7 +14,7 @@ from catalog.models import Version
 from catalog.publishing import releases
 from services.core.actions.grants import end_management
 from services.core.models import ProviderAction, Service
-from services.core.selectors import provider_installs, provider_packages
+from services.core.selectors import provider_adoption, provider_packages
 from services.core.selectors.grants import allows_operation
 from services.rollouts import selectors, tasks
 from services.rollouts.actions.update_choices import choose_updates
@@ -207,7 +207,7 @@ def test_simulated_and_scratch_services_count_nowhere():
     world.turn(rollout, succeed, 11)
     world.turn(rollout, succeed)
     assert (upgraded(), selectors.tally(rollout).states["works"]) == ({real, simulated}, 1)
-    assert provider_installs.adoption(provider)[0]["installs"] == 1
+    assert provider_adoption.adoption(provider)[0]["installs"] == 1
     assert provider_packages.provider_packages(provider, [world.package])[0]["installs"] == 1
     installs = factories.client(world.publisher).get(f"/api/v1/providers/{provider.slug}/installs/").json()
     assert sorted(install["is_simulated"] for install in installs["results"]) == [False, True]

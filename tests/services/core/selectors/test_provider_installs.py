@@ -11,7 +11,6 @@ from django.utils import timezone
 
 from services.core.models import Revision
 from services.core.rules.providers.causes import title_of
-from services.core.selectors import provider_installs
 from tests.support import factories
 
 pytestmark = [pytest.mark.ci, pytest.mark.django_db]
@@ -80,11 +79,10 @@ def test_versions_over_time(provider, install, web):
     assert last == [{}, {"1.0.0": 1}, {"1.0.0": 1, "2.0.0": 1}, {"1.0.0": 1}, {"2.0.0": 1}]
 
 
-def test_adoption_reads_only_the_revisions_needed_for_the_weeks_shown(
+def test_a_service_counts_once_a_week_and_adoption_takes_few_queries(
     provider, install, web, django_assert_max_num_queries
 ):
     now = timezone.now()
-    moments = [now - timedelta(weeks=1), now]
     Revision.objects.filter(service=install).update(created_at=now - timedelta(days=90))
     for number in range(2, 10):
         Revision.objects.create(service=install, number=number, version=web.latest, kind="change")
@@ -93,8 +91,8 @@ def test_adoption_reads_only_the_revisions_needed_for_the_weeks_shown(
     Revision.objects.filter(service=gone).update(created_at=now - timedelta(days=90))
     of = {"subject_type": "service", "subject_id": gone.pk, "finished_at": now - timedelta(days=80)}
     factories.operation(install.organization, "uninstall", **of)
-    found = [(service, (now - when).days) for _, service, _, when in provider_installs.applied(web.provider, moments)]
-    assert found == [(install.pk, 8), (install.pk, 4)]
+    (found,) = provider.get(f"{TEAM}adoption/").json()["results"]
+    assert [week["versions"] for week in found["weeks"]] == [{"1.0.0": 1}] * 12
     for number in range(10):
         factories.package(f"more-{number}", web.provider)
     with django_assert_max_num_queries(12):
