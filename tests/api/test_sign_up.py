@@ -148,6 +148,7 @@ def test_an_invitation_works_without_sign_up_until_it_or_its_inviter_ends():
     assert (organization.memberships.get().user.email, organization.allowance) == ("a@example.org", None)
     post("admin/sign-up/withdraw", inviter, email="b@example.org")
     assert complete(withdrawn).status_code == 404
+    assert post("admin/sign-up/withdraw", inviter, email="b@example.org").status_code == 404
     User.objects.filter(pk=inviter.pk).update(is_staff=False)
     assert complete(orphaned).status_code == 404
 

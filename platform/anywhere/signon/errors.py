@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from anywhere.accounts.errors import LinkNotValid
 from anywhere.lib.api.faults import InvalidRequest, RateLimited
-from anywhere.lib.errors import ConflictFault, ForbiddenFault, UserFault
+from anywhere.lib.errors import ConflictFault, ForbiddenFault, NotFoundFault, UserFault
 
 
 class SecondFactorNeeded(UserFault):
@@ -144,9 +144,9 @@ def has_account() -> InvalidRequest:
     return InvalidRequest.of_field("email", "This address has an account, which can create an organization itself.")
 
 
-def not_invited() -> InvalidRequest:
+def not_invited() -> NotFoundFault:
     """Return the error for withdrawing an invitation that does not exist."""
-    return InvalidRequest.of_field("email", "This address has no pending invitation.")
+    return NotFoundFault("This address has no pending invitation.")
 
 
 def too_many_sign_ups(wait: int) -> RateLimited:

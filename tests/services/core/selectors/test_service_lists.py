@@ -193,7 +193,7 @@ def test_only_get_answers_of_views_that_say_so_are_compressed():
     assert packed == {
         "AttentionList", "ChartIndex", "Corrections", "EnvironmentDetail", "Form", "MonthlyUsage", "OnePackage",
         "Overview", "ProviderUsage", "ReleaseNotes", "ServiceEvents", "ServiceMetrics", "ServiceObjects",
-        "ServiceTimeline",
+        "ServiceTimeline", "CustomerStatement", "OwnStatement",
     }, "An answer with a secret must not be compressed: look at the view, then add it here."  # fmt: skip
 
 
