@@ -25769,6 +25769,12 @@ components:
           $ref: '#/components/schemas/ShownService'
         limits:
           $ref: '#/components/schemas/ManagementLimits'
+        availability_target:
+          type: number
+          format: double
+          nullable: true
+          description: In percent, for its present plan, as the customer has accepted
+            it; null without a target.
         availability:
           allOf:
           - $ref: '#/components/schemas/Availability'
@@ -25796,6 +25802,7 @@ components:
       required:
       - actions
       - availability
+      - availability_target
       - awaiting_approval
       - backups
       - cause
@@ -25912,6 +25919,12 @@ components:
           default: ''
         limits:
           $ref: '#/components/schemas/ManagementLimits'
+        availability_target:
+          type: number
+          format: double
+          nullable: true
+          description: In percent, for its present plan, as the customer has accepted
+            it; null without a target.
         note:
           type: string
           description: Return why the provider is not alerted at present; "" if it
@@ -25929,6 +25942,7 @@ components:
           readOnly: true
       required:
       - actions
+      - availability_target
       - incidents
       - limits
       - note
@@ -34096,6 +34110,8 @@ components:
           $ref: '#/components/schemas/VerdictEnum'
         reason:
           type: string
+          description: Return the reason of its verdict.
+          readOnly: true
         since:
           type: string
           format: date-time

@@ -600,7 +600,7 @@ class ManagementNotOffered(ConflictFault):
     """The provider does not offer to manage services of this package."""
 
     code = "management.not_offered"
-    title = "Its provider does not manage this package"
+    title = "Its provider does not offer to manage it"
 
 
 def management_not_offered(package: str, provider: str) -> ManagementNotOffered:

@@ -327,6 +327,11 @@ class ManagementOffer(Row):
     def __str__(self) -> str:
         return str(self.package_id)
 
+    @classmethod
+    def target_of(cls, targets: dict[str, float], plan: str) -> float | None:
+        """Return the one of these availability targets that applies to a plan."""
+        return targets.get(plan, targets.get(cls.OTHER_PLANS))
+
 
 class ManagementGrant(Row):
     """Lets the provider of a service's package manage that one service, until either side ends it."""
@@ -353,6 +358,11 @@ class ManagementGrant(Row):
 
     def __str__(self) -> str:
         return str(self.service_id)
+
+    @property
+    def availability_target(self) -> float | None:
+        """Return the accepted target of the service's present plan."""
+        return ManagementOffer.target_of(self.availability_targets, self.service.plan)
 
 
 class ProviderAction(Row):

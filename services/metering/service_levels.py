@@ -50,7 +50,7 @@ def measure_grants(
         level = ServiceLevel(
             until,
             plan,
-            targets.get(plan, targets.get(ManagementOffer.OTHER_PLANS)),
+            ManagementOffer.target_of(targets, plan),
             measured.observed_seconds,
             measured.down_seconds,
             measured.outages,

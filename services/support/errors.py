@@ -88,7 +88,9 @@ def not_among(field: str, allowed: Sequence[str]) -> ActionNotAllowed:
 
 def nothing_to_roll_back() -> ActionNotAllowed:
     """Return the error for a rollback of a customer's change that has worked."""
-    return ActionNotAllowed("You can roll back a change that failed, or an update. The last change was neither.")
+    return ActionNotAllowed(
+        "You can only roll back a change that failed, or an update from a version that is not withdrawn."
+    )
 
 
 def backups_off() -> ActionNotAllowed:
@@ -156,4 +158,7 @@ class IncidentNotOver(ConflictFault):
 
 def incident_not_over(alerts: int) -> IncidentNotOver:
     """Return the error for a resolution that comes too early."""
-    return IncidentNotOver(f"It still has {plural(alerts, 'critical alert')}. Repair its services, or write an update.")
+    return IncidentNotOver(
+        f"It still has {plural(alerts, 'critical alert')}. Repair its services, or write an update. "
+        "After a repair, an alert needs some seconds to recover."
+    )

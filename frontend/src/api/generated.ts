@@ -8736,6 +8736,11 @@ export interface components {
             managed_since: string;
             status: components["schemas"]["ShownService"];
             limits: components["schemas"]["ManagementLimits"];
+            /**
+             * Format: double
+             * @description In percent, for its present plan, as the customer has accepted it; null without a target.
+             */
+            availability_target: number | null;
             readonly availability: components["schemas"]["Availability"];
             readonly backups: components["schemas"]["ManagedBackups"];
             readonly choices: components["schemas"]["ActionChoices"];
@@ -8784,6 +8789,11 @@ export interface components {
             /** @default  */
             granted_by?: string;
             limits: components["schemas"]["ManagementLimits"];
+            /**
+             * Format: double
+             * @description In percent, for its present plan, as the customer has accepted it; null without a target.
+             */
+            availability_target: number | null;
             /** @description Return why the provider is not alerted at present; "" if it is. */
             readonly note: string;
             readonly incidents: components["schemas"]["ServiceIncident"][];
@@ -12068,7 +12078,8 @@ export interface components {
             version: string;
             plan: string;
             verdict: components["schemas"]["VerdictEnum"];
-            reason: string;
+            /** @description Return the reason of its verdict. */
+            readonly reason: string;
             /** Format: date-time */
             since: string | null;
             /** @description Return the Kubernetes version of the service's cluster. */

@@ -65,6 +65,7 @@ export const managedService: ManagedServiceDetail = {
     events: [],
   },
   limits: { min_replicas: null, max_replicas: 5, max_volume_gib: 50, plans: ['small', 'large'], window: null },
+  availability_target: 99.9,
   availability: { days: 30, percent: 99.37, observed_seconds: 86_400, down_seconds: 540 },
   backups: { state: 'off', last_at: null },
   choices: {

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from django.db.models import Q, QuerySet
+from django.db.models.functions import Lower
 from django.http import HttpResponse
 from drf_spectacular.types import OpenApiTypes
 from drf_spectacular.utils import OpenApiParameter, OpenApiResponse, extend_schema, extend_schema_field
@@ -89,7 +90,7 @@ class PublicPackages(ApiView):
 
     permission_classes = [MayReadPublicCatalog]
     is_paged = True
-    ordering = ("title", "id")
+    ordering = ("lowercase_title", "id")
 
     @extend_schema(
         operation_id="public_packages_list",
@@ -100,7 +101,8 @@ class PublicPackages(ApiView):
         """Return a page of packages by title, or one package with its plans and prices."""
         text, reference = request.query_params.get("q", ""), request.query_params.get("package") or None
         matches = Q(name__icontains=text) | Q(title__icontains=text) | Q(summary__icontains=text)
-        return self.page(_packages(reference).filter(matches), PublicPackageOut, with_plans=bool(reference))
+        rows = _packages(reference).filter(matches).annotate(lowercase_title=Lower("title"))
+        return self.page(rows, PublicPackageOut, with_plans=bool(reference))
 
 
 class PublicPackageIcon(ApiView):

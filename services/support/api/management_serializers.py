@@ -29,6 +29,7 @@ from services.support.selectors import incidents, managed
 
 MAX_REPLICAS, MAX_GIB = 1000, 1_000_000
 TARGETS_HELP = "The availability in percent that the provider aims at, by plan; `*` stands for all other plans."
+ACCEPTED_HELP = "In percent, for its present plan, as the customer has accepted it; null without a target."
 
 
 class OfferManagementIn(In):
@@ -211,6 +212,7 @@ class ManagementGrantOut(Out):
     since = serializers.DateTimeField(source="created_at")
     granted_by = serializers.CharField(source="granted_by.email", default="")
     limits = ManagementLimitsOut(source="*")
+    availability_target = serializers.FloatField(allow_null=True, help_text=ACCEPTED_HELP)
     note = serializers.SerializerMethodField()
     incidents = serializers.SerializerMethodField()
     actions = serializers.SerializerMethodField()
@@ -304,6 +306,7 @@ class ManagedServiceDetailOut(ManagedServiceOut):
 
     status = ShownServiceOut(source="service")
     limits = ManagementLimitsOut(source="*")
+    availability_target = serializers.FloatField(allow_null=True, help_text=ACCEPTED_HELP)
     availability = serializers.SerializerMethodField()
     backups = serializers.SerializerMethodField()
     choices = serializers.SerializerMethodField()

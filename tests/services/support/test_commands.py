@@ -77,6 +77,10 @@ def test_a_managed_install_needs_an_offer_and_prints_the_consent(provider, custo
     provider("providers managed offer store --target 99.5 --target small=99%")
     printed = customer("install store db --managed")
     assert all(line in printed for line in consent("Team")) and "small: 99 %" in printed
+    assert "small: 99 %" in customer("catalog show store")
+    provider("providers managed offer store --target 90")
+    for printed in (customer("services management show db"), provider("providers managed show beta/db")):
+        assert "99 % available" in printed
     customer("install store own")
     provider("providers managed withdraw store")
     assert not customer.json("providers managed terms store")["is_offered"]

@@ -43,7 +43,7 @@ export function CustomersPage(): ReactElement {
           skeleton={<Skeleton height="10rem" />}
           isEmpty={(customers) => customers.length === 0}
           empty={
-            <Empty title={search ? 'No customer matches' : 'No customers yet'}>
+            <Empty title={search ? 'No customer matches' : 'No customers on real clusters yet'}>
               An organization appears here once it installs one of your packages outside a practice cluster.
             </Empty>
           }

@@ -21,7 +21,7 @@ import { PackageTile } from './components/package-tile'
 import { Trends } from './components/provider-trends'
 import { RolloutCard } from './components/rollout-card'
 import { VersionWeeks } from './components/version-weeks'
-import { adoptionText, healthCounts, healthyShare, versionBars } from './rules/adoption'
+import { adoptionText, healthCounts, healthyPercent, healthyShare, versionBars } from './rules/adoption'
 import { listedServices, needsOf } from './rules/needs'
 import { providerTexts } from './rules/texts'
 
@@ -36,7 +36,8 @@ function Versions({ entry }: { entry: ProviderPackage }): ReactElement {
           role="img"
           aria-label={`${bar.version}: ${count(bar.installs, 'install')}, ${bar.healthy} healthy`}
         >
-          <i style={{ '--p': `${bar.percent}%` }} />
+          <i style={{ '--p': `${healthyPercent(bar)}%` }} />
+          <i className="warn" style={{ '--p': `${bar.percent - healthyPercent(bar)}%` }} />
         </span>,
         <span key={`${bar.version}-c`}>
           {bar.healthy} of {bar.installs} healthy

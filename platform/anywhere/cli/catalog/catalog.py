@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import Annotated
 from urllib.parse import quote
 
@@ -9,9 +10,10 @@ import typer
 from rich.text import Text
 
 from anywhere.cli.catalog import authoring, corrections, releases, shares
-from anywhere.cli.lib import output, prices
-from anywhere.cli.lib.client import package_address, reference_of
+from anywhere.cli.lib import errors, output, prices
+from anywhere.cli.lib.client import Client, package_address, reference_of
 from anywhere.cli.lib.completion import PackageName
+from anywhere.cli.lib.management import terms_text
 from anywhere.cli.lib.session import connected
 
 PACKAGES = "catalog/packages/"
@@ -115,6 +117,7 @@ def show(
     ]  # fmt: skip
     output.table(("PLAN", "CPU", "MEMORY", "STORAGE", ""), rows, "It has no plans.")
     prices.of_plans(client, reference_of(found), version)
+    _show_offer(client, reference_of(found))
     for member in found["members"]:
         bound = f", bound to {', '.join(member['bound_to'])}" if member["bound_to"] else ""
         output.out.print(f"Installs {member['title']}: {member['package']} {member['version']}{bound}")
@@ -126,6 +129,12 @@ def show(
     if found["creates"]:
         output.out.print("Creates: " + "; ".join(found["creates"]))
     output.out.print(Text("Versions: " + ", ".join(releases.version_text(version) for version in found["versions"])))
+
+
+def _show_offer(client: Client, package: str) -> None:
+    with suppress(errors.CliError):  # an older portal has no managed services
+        if (offer := client.get(f"{package_address(package)}management/"))["is_offered"]:
+            output.out.print(Text(f"You can install it with --managed. {terms_text(offer)}"), soft_wrap=True)
 
 
 def _show_conformance(result: dict) -> None:

@@ -18,6 +18,7 @@ from anywhere.cli.lib.management import (
     limits_text,
     print_actions,
     print_field,
+    target_text,
     terms_text,
     window_text,
 )
@@ -101,8 +102,9 @@ def show(name: ManagedName, provider: OwnProvider = "") -> None:
 def _fields(service: Json) -> dict[str, str | None]:
     choices, backups = service["choices"], service["backups"]
     return {
-        "Cause": customer_services.cause_text(service),
+        "Cause": service["cause"] and customer_services.cause_text(service),
         "Availability": availability_text(service["availability"]),
+        "Target": target_text(service),
         "Backups": ", last at ".join(filter(None, (backups["state"].replace("_", " "), local(backups["last_at"])))),
         "Limits": limits_text(service["limits"]),
         "Window": window_text(choices["window"]) or "any time",

@@ -389,7 +389,7 @@ def watch_ended(title: str, operation_id: str, exit_code: int) -> CliError:
 
 def management_not_offered(subject: str, provider: str) -> CliError:
     """Return the error for a package or a service that its provider does not offer to manage."""
-    title, detail = "Its provider does not manage this package", f"{provider} does not offer to manage {subject}."
+    title, detail = "Its provider does not offer to manage it", f"{provider} does not offer to manage {subject}."
     return of_problem(409, {"code": "management.not_offered", "title": title, "detail": detail})
 
 

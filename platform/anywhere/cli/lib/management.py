@@ -50,6 +50,11 @@ def terms_text(offer: Json) -> str:
     return "\n".join(lines)
 
 
+def target_text(grant: Json) -> str:
+    """Return the availability target that a customer has accepted."""
+    return "none" if grant["availability_target"] is None else f"{grant['availability_target']:g} % available"
+
+
 def limits_text(limits: Json) -> str:
     """Return how far the provider may resize a service."""
     allowed = {

@@ -17,6 +17,7 @@ from anywhere.cli.lib.management import (
     print_actions,
     print_field,
     print_messages,
+    target_text,
     terms_text,
     window_text,
 )
@@ -154,6 +155,7 @@ def _print_grant(name: str, management: Json) -> None:
     output.result(management, f"{management['offer']['provider_name']} manages {name}.")
     if not output.options.json:
         print_field("Granted", " by ".join(filter(None, (local(grant["since"]), grant["granted_by"]))))
+        print_field("Target", target_text(grant))
         print_field("Limits", limits_text(grant["limits"]))
         print_field("Window", window_text(grant["limits"]["window"]) or "that of automatic updates, or else any time")
         _print_note(grant)

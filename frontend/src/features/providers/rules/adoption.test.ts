@@ -1,5 +1,13 @@
 import type { ProviderPackage } from '../../../api/types'
-import { adoptionText, healthCounts, healthyShare, installsByWeek, versionBars, weekColumns } from './adoption'
+import {
+  adoptionText,
+  healthCounts,
+  healthyPercent,
+  healthyShare,
+  installsByWeek,
+  versionBars,
+  weekColumns,
+} from './adoption'
 import { needsOf } from './needs'
 import { providerTexts } from './texts'
 
@@ -20,6 +28,7 @@ test('bars are relative to the most used version', () => {
     { version: '2.4.1', installs: 2, percent: 100, healthy: 1 },
     { version: '2.4.0', installs: 1, percent: 50, healthy: 1 },
   ])
+  expect(versionBars(entry).map(healthyPercent)).toEqual([50, 50])
 })
 test('health is counted over all versions', () => {
   expect(healthCounts(entry)).toEqual({ failed: 1, healthy: 2 })

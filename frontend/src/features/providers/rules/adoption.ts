@@ -21,6 +21,10 @@ export function versionBars(entry: Pick<ProviderPackage, 'versions'>): VersionBa
   }))
 }
 
+/** The part of a bar's `percent` that its healthy installs fill. */
+export const healthyPercent = ({ percent, healthy, installs }: VersionBar): number =>
+  installs ? (percent * healthy) / installs : 0
+
 /** The installs of all versions by verdict. */
 export function healthCounts(entry: Pick<ProviderPackage, 'versions'>): Partial<Record<VerdictName, number>> {
   const counts: Partial<Record<VerdictName, number>> = {}

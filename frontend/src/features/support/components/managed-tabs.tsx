@@ -34,6 +34,9 @@ export function OverviewTab({ service }: { service: ManagedServiceDetail }): Rea
               </p>
             )}
             {!isJustDown && <p className="small dim">{availabilityText(availability)}</p>}
+            {service.availability_target !== null && (
+              <p className="small dim">The availability target is {service.availability_target} %.</p>
+            )}
             <p className="small dim">
               {backups.state === 'on' ? 'Scheduled backups are on.' : 'No backups are scheduled.'}
               {backups.last_at && (

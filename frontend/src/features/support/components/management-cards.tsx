@@ -77,6 +77,7 @@ function Grant({ service, offer, grant }: Props & { grant: ManagementGrant }): R
         <p className="dim break">
           Since <Moment at={grant.since} />
           {grant.granted_by && `, granted by ${grant.granted_by}`}.
+          {grant.availability_target !== null && ` The availability target is ${grant.availability_target} %.`}
           {!mayChange && ' Owners and members can change the limits or end it.'}
         </p>
         <LimitList limits={grant.limits} withoutWindow="In the window of automatic updates, or else at any time" />
