@@ -20,18 +20,10 @@ from tests.support import receivers
 CUSTOMERS, EACH, FAILING_EACH, ROUNDS = 500, 20, 2, 9
 GOAL = 2.0
 EVALUATIONS, EVALUATION_SECONDS = 7, 10.0
-PAGES = {
-    "A provider's overview": (
-        "incidents/?open=true",
-        "managed/?limit=100",
-        "packages/",
-        "adoption/",
-        "trends/",
-        "rollouts/",
-    ),
-    "A provider's customers": ("customers/",),
-}
-DASHBOARD = [path for paths in PAGES.values() for path in paths]
+FIRST_CARD = ("incidents/?open=true", "managed/?limit=100")
+OVERVIEW = (*FIRST_CARD, "packages/", "adoption/", "trends/", "rollouts/")
+DASHBOARD = (*OVERVIEW, "customers/")
+PARTS = {"A provider's overview": OVERVIEW, "Its incidents and services": FIRST_CARD, "Its customers": ("customers/",)}
 SERVICES = ("services/summaries/", "services/totals/")
 
 
@@ -161,7 +153,7 @@ def _measure() -> Iterator[Result]:
     rounds = [{path: caller.milliseconds([path]) for path, caller in callers.items()} for _ in range(ROUNDS)]
     medians = {path: statistics.median(times[path] for times in rounds) for path in callers}
     peer = sum(medians[path] for path in SERVICES)
-    for name, paths in PAGES.items():
+    for name, paths in PARTS.items():
         ours = sum(medians[path] for path in paths)
         parts = ", ".join(f"{path.partition('?')[0]} {medians[path]:.0f} ms" for path in (*paths, *SERVICES))
         yield Result(name, ours, peer, "ms", f"≤ {GOAL:g} times the list", ours <= GOAL * peer, parts)

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import F, Prefetch, Q, QuerySet
 
+from anywhere.accounts.models import Organization
 from anywhere.alerts.models import Alert, AlertState
 from anywhere.kubernetes.health.verdicts import UNHEALTHY
 from anywhere.operations.models import State
@@ -49,18 +50,14 @@ def managed_services(provider: Provider, organization: str = "", name: str = "")
         rows = rows.filter(service__name=name)
     of_service = ("name", "plan", "verdict", "health_code", "health_since", "package__name", "package__title")
     of_others = ("version__version", "cluster__is_practice", "cluster__reachable", "operation__error")
-    return (
-        rows.select_related(
-            "organization", *(f"service__{row}" for row in ("package", "version", "cluster", "operation"))
-        )
-        .only(
-            "created_at",
-            "organization__slug",
-            "organization__name",
-            *(f"service__{column}" for column in (*of_service, *of_others)),
-        )
-        .annotate(severity=F("service__severity"))
+    services = Service.objects.select_related("package", "version", "cluster", "operation")
+    # Read for one page only: as joins, they would be read for every grant before the sort.
+    details = (
+        Prefetch("service", services.only(*of_service, *of_others)),
+        Prefetch("organization", Organization.objects.only("slug", "name")),
     )
+    rows = rows.only("created_at", "service", "organization").prefetch_related(*details)
+    return rows.annotate(severity=F("service__severity"))
 
 
 def recent_actions(grant: ManagementGrant) -> list[ProviderAction]:
