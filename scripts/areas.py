@@ -33,7 +33,7 @@ AREAS = {
     "monitoring": "Prometheus, and the panels and alert rules of the packages",
     "alerts": "The notices for a crash, a lost node and a full volume",
     "downtime": "Downtime as the portal counts it, beside what a client sees",
-    "providers": "Customers sign up and install a managed Kafka, which its provider repairs",
+    "providers": "Sign-up, rollouts and statements in Chromium, and a managed Kafka that its provider repairs",
     "spark": "Spark: upgrades, failures and scaling",
     "spark-jobs": "Spark's jobs, and the guards of both charts",
     "spark-streams": "Spark's streams and tables",

@@ -14,7 +14,7 @@ from tests.browser.steps import assert_accessible, succeeded
 from tests.support.browser import PATIENCE, Seat
 from tests.support.wording import area_text
 
-pytestmark = pytest.mark.release("browser")
+pytestmark = pytest.mark.release("providers")
 ALERT_TIMEOUT = 120_000
 
 

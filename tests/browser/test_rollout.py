@@ -15,7 +15,7 @@ from tests.browser.publishing import publish
 from tests.support.portal import Portal, running_portal
 from tests.support.waiting import wait_for
 
-pytestmark = pytest.mark.release("browser")
+pytestmark = pytest.mark.release("providers")
 
 SERVICES = 20
 

@@ -12,7 +12,7 @@ from tests.support.browser import Seat
 from tests.support.waiting import wait_for
 from tests.support.wording import ANY, area_text, exported, like
 
-pytestmark = pytest.mark.release("browser")
+pytestmark = pytest.mark.release("providers")
 
 
 def test_a_rollout_is_started_and_updates_are_chosen(api: Any, sit: Callable[..., Seat]) -> None:

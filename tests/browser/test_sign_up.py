@@ -18,7 +18,7 @@ from tests.support.portal import EMAIL, PASSWORD, Portal, running_portal
 from tests.support.sign_up import CUSTOMER_PASSWORD, PUBLIC_ADDRESSES_ONLY, open_sign_up, sign_up_through_mail
 from tests.support.waiting import wait_for
 
-pytestmark = pytest.mark.release("browser")
+pytestmark = pytest.mark.release("providers")
 
 
 @pytest.fixture(scope="module")

@@ -17,7 +17,7 @@ from tests.support.browser import Seat, seat, sign_in
 from tests.support.command_line import CommandLine
 from tests.support.portal import OF_THE_TEST_RUN, Portal, running_portal
 
-pytestmark = pytest.mark.release("browser")
+pytestmark = pytest.mark.release("providers")
 
 SET_UP = """
 import os, django
