@@ -55,7 +55,7 @@ commands:
   catalog shares accept: [package_shares_accept]
   catalog shares decline: [package_shares_decline]
   catalog shares list: [package_shares_list]
-  catalog show: [management_offer_show, packages_estimate, packages_show]
+  catalog show: [packages_estimate, packages_show]
   catalog verify: [providers_verification, providers_verify]
   clusters add: [clusters_register, clusters_practice]
   clusters join: [clusters_join, clusters_join_show, clusters_join_cancel]
