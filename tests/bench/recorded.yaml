@@ -85,6 +85,10 @@ probe:
   Probe of Cassandra: {noise: 0.25, ratio: 2.79}
   Probe of Kafka: {noise: 0.25, ratio: 23.0}
   Probe of PostgreSQL: {noise: 0.5, ratio: 0.971}
+provider:
+  A provider's overview: {noise: 0.25, ratio: 3.21}
+  Its customers: {noise: 0.25, ratio: 2.52}
+  Its incidents and services: {noise: 0.25, ratio: 0.964}
 reverse_proxy:
   reverse proxy and web: {noise: 0.3, ratio: 1.48}
 services_list:
