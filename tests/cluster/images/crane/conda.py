@@ -1,6 +1,7 @@
 """Installs packages of conda-forge: conda.py PREFIX SPEC…"""
 
 import asyncio
+import os
 import sys
 
 from rattler import VirtualPackage, install, solve
@@ -13,3 +14,4 @@ async def main(prefix: str, *specs: str) -> None:
 
 
 asyncio.run(main(*sys.argv[1:]))
+os._exit(0)  # rattler's threads can still run, and crash an interpreter that shuts down
