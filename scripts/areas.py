@@ -15,6 +15,7 @@ AREAS = {
     "valkey": "Valkey alone, with sentinels and in cluster mode, and its conformance",
     "kafka": "Kafka: upgrades, lost disks, scaling, TLS and users",
     "kafka-topics": "Kafka's topics, records, offsets and lag, and its growth from one broker",
+    "kafka-moves": "Kafka's standby: a move under writes, and a takeover from a lost source",
     "cassandra": "Cassandra: upgrades, lost disks, growth and released charts",
     "object-store": "The object store: upgrades, lost nodes, scaling, and its conformance",
     "object-store-growth": "The object store's change from one server to several",

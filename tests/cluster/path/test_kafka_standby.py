@@ -17,7 +17,7 @@ from tests.cluster.path.commands import SMALL, binding, done
 from tests.cluster.path.kafka_records import RECORDS, fill, is_refused, login, outside, read, writing
 from tests.support.build_sources import address_for_pods
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("moves"), pytest.mark.alone]
+pytestmark = [pytest.mark.cluster, pytest.mark.release("kafka-moves"), pytest.mark.alone]
 WEB = {**APP, "env": {**APP["env"], "VERSION": "1"}, "image": {"repository": "library/python", "tag": "3.13-slim"}}
 EVE = AclBinding("topic", "orders", "literal", "User:eve", "*", "write", "allow")
 
