@@ -20,6 +20,7 @@ from kubernetes import client, config
 from tests.charts.chart import find_helm
 from tests.cluster.charts.certificates import Authority
 from tests.cluster.charts.maven import serve_jars
+from tests.cluster.node_ports import free_node_port
 from tests.cluster.path.backup_storage import BEHIND_PROXY, backup_store
 from tests.cluster.path.chaos import Api
 from tests.cluster.path.commands import Kubectl, done, forget, publish
@@ -236,10 +237,10 @@ def spark_mirror(kubeconfig: str, kubectl: Kubectl) -> Iterator[str]:
 
 
 @pytest.fixture(scope="module")
-def sources(aw, api, kubectl, tmp_path_factory):
+def sources(aw, api, kubectl, core_api, tmp_path_factory):
     registry = f"images-{secrets.token_hex(3)}"
     try:
-        done(aw, "install", "registry", registry)
+        done(aw, "install", "registry", registry, "--set", f"service.nodePort={free_node_port(core_api)}")
         with serving_sources(tmp_path_factory.mktemp("sources")) as served:
             api.call("PUT", "organizations/home/build-settings/", served.settings)
             yield served
