@@ -20,7 +20,6 @@ COPY platform/anywhere/lib/__init__.py platform/anywhere/lib/installation.py pla
 COPY platform/anywhere/launcher/__init__.py platform/anywhere/launcher/helm.py platform/anywhere/launcher/steps.py \
      platform/anywhere/launcher/
 RUN VENV=/opt/anywhere/venv ANYWHERE_HOME=/opt/anywhere python scripts/bootstrap helm && \
-    rm -rf /opt/anywhere/stamps && \
     /opt/anywhere/venv/bin/pip uninstall -y pip
 
 # ---- The browser app
