@@ -75,14 +75,19 @@ class Numbers:
                 self.session = SparkSession.builder.remote(uri(self.release)).create()
             self.session.range(number, number + 1, 1, 1).write.mode("append").parquet(self.table)
         except Exception:
-            old, self.session = self.session, None
-            if old is not None:
-                with suppress(Exception):
-                    old.client.close()
+            self.close()
             raise
 
+    def close(self) -> None:
+        """Close the connection. When Python exits, an open one waits ten minutes for a server that is gone."""
+        old, self.session = self.session, None
+        if old is not None:
+            with suppress(Exception):
+                old.client.close()
+
     def read(self) -> list[int]:
-        """Return the numbers in the files."""
+        """Stop writing, and return the numbers in the files."""
+        self.close()
         with connected(self.release) as session:
             return [row.id for row in session.read.parquet(self.table).collect()]
 
