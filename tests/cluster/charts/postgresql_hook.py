@@ -10,7 +10,7 @@ def refusal_of_hook(release: Release, values: dict, container: str) -> str:
     (file := release.workdir / f"{release.name}-refused.json").write_text(json.dumps(values))
     layers = ("--values", release.chart / "plans/small.yaml", "--values", file)
     upgrade = (release.helm, "upgrade", release.name, release.chart, "--namespace", release.namespace, *layers)
-    answer = release.run(*upgrade, "--timeout=60s")  # Helm may wait that long even for a Job that has failed
+    answer = release.run(*upgrade, "--timeout=30s")  # Helm may wait that long even for a Job that has failed
     assert "pre-upgrade hooks failed" in answer.stderr, answer.stdout + answer.stderr
     eventually(lambda: [pod.status.phase for pod in release.pods("prepare")] == ["Failed"], "the hook has failed")
     kubectl, job = (release.kubectl, "-n", release.namespace), f"job/{release.name}-prepare"

@@ -50,8 +50,7 @@ class Team:
             "networkPolicy": {"clients": "anywhere"}, "sleep": {"idleSeconds": 20},
         }  # fmt: skip
         app = {"package": "webapp", "name": "web", "cluster": "real", "namespace": name, "use_app_domain": True}
-        install = api.call("POST", "organizations/home/services/", {**app, "values": values})
-        aw.run("operations", "watch", install["id"], seconds=600)
+        aw.run("operations", "watch", api.call("POST", "organizations/home/services/", {**app, "values": values})["id"])
         self.gateway, self.production = ingress.gateway(kubectl, name), f"http://web-{name}.apps.test"
         first_backup(aw, f"{name}-db")
         assert self.ask(f"{self.production}/add/ada") == "v1 real-key ada"
@@ -77,7 +76,7 @@ class Team:
             found = self.gitea.status(REPOSITORY, commit)
             return found.get("status") in states and found
 
-        return self.aw.wait_for(status, 600, f"the status of {commit}")
+        return self.aw.wait_for(status, 400, f"the status of {commit}")
 
     def url_of(self, commit):
         status = self.reported(commit, "success", "failure")
@@ -160,7 +159,7 @@ def test_a_copy_is_scrubbed_before_its_app_starts_and_its_image_is_promoted(team
     def copy(name, statement, code):
         scrub = f'{team.name}-db=psql -U postgres -d app -c "{statement}"'
         options = ("--data", "--scrub", scrub, "--wait")
-        return aw.run("environments", "copy", f"{team.name}/production", name, *options, seconds=600, code=code)
+        return aw.run("environments", "copy", f"{team.name}/production", name, *options, seconds=400, code=code)
 
     def image(namespace):
         return kubectl("-n", namespace, "get", "deployment", "web", "-o", "jsonpath={..containers[0].image}")
@@ -179,7 +178,7 @@ def test_a_copy_is_scrubbed_before_its_app_starts_and_its_image_is_promoted(team
     keys = {item.get("data", {}).get("restore-key") or "" for item in yaml.safe_load(objects)["items"]}
     assert keys == {""}, "the entry may stay, but without the key"
     team.gitea.commit(REPOSITORY, {"version": "v5"})
-    aw.run("deploy", "web", "--project", team.name, "--environment", "staging", "--wait", seconds=600)
+    aw.run("deploy", "web", "--project", team.name, "--environment", "staging", "--wait", seconds=300)
     team.gitea.commit(REPOSITORY, {"version": "untested"})
     aw.run("environments", "promote", f"{team.name}/staging", "--wait", seconds=300)
     assert (team.ask(team.production), image(team.name)) == ("v5 real-key ada", image(staging))
