@@ -24,6 +24,7 @@ AREAS = {
     "mariadb-conformance": "The conformance of MariaDB, and of broken packages",
     "kafka-conformance": "The conformance of Kafka",
     "cassandra-conformance": "The conformance of Cassandra",
+    "power-cuts": "Power cuts of every engine, on disks that lose what was not synced",
     "lifecycle": "From install to uninstall by each interface, with third-party charts, stacks and sets",
     "access": "Users, TLS, rotation, consoles, forwards, domains and the pages of services",
     "builds": "Builds, deployments, previews, and the daily work on an app",

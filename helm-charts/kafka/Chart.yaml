@@ -2,7 +2,7 @@ apiVersion: v2
 name: kafka
 description: Apache Kafka, the event log, with one broker or three that replicate each other. No ZooKeeper.
 type: application
-version: 1.14.0
+version: 1.15.0
 appVersion: "4.3.2"
 kubeVersion: ">=1.29.0-0"
 dependencies:

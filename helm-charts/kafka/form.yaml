@@ -155,8 +155,14 @@ properties:
   settings:
     type: object
     title: Settings
-    optional: [jvmOptions]
+    optional: [jvmOptions, sync]
     properties:
+      sync:
+        type: string
+        title: Sync to disk
+        description: "always: before a record is acknowledged, which is slower. never: a power cut of all replicas can lose the last 30 seconds. auto: always with one broker, never with several."
+        enum: [auto, always, never]
+        form: {group: Storage}
       heap:
         type: string
         title: Heap

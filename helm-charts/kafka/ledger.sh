@@ -8,6 +8,7 @@ security.protocol=$(cat security-protocol)
 sasl.mechanism=$(cat sasl-mechanism)
 sasl.jaas.config=org.apache.kafka.common.security.$module required username="$(cat username)" password="$(cat password)";
 request.timeout.ms=5000
+retries=2147483647
 socket.connection.setup.timeout.ms=2000
 END
 [ ! -e ca.crt ] || printf '%s\n' security.protocol=SASL_SSL ssl.truststore.type=PEM ssl.truststore.location=/binding/ca.crt >>"/tmp/$1"

@@ -45,6 +45,7 @@ topics:
   maxMessageBytes: 1048588
 
 settings:
+  sync: auto                   # records are on disk before they are acknowledged: always, never, or auto, which is with one broker
   heap: ""                     # empty: derived from the memory
   jvmOptions: []               # additional JVM options, such as -XX:MaxGCPauseMillis=50
   extra: {}                    # additional settings of server.properties, name: value

@@ -2,7 +2,7 @@ apiVersion: v2
 name: object-store
 description: SeaweedFS, an S3-compatible object store, as one server or as several that replicate every object.
 type: application
-version: 2.6.0
+version: 2.7.0
 appVersion: "4.55"
 kubeVersion: ">=1.29.0-0"
 dependencies:

@@ -1,5 +1,5 @@
 title: Object store
-optional: [logins, tls]
+optional: [logins, tls, sync]
 properties:
   serverVersion:
     use: version
@@ -111,6 +111,11 @@ properties:
     description: Fixed once there are volume servers. Each copy is on a different one. With 2 copies and three servers, one server may be lost.
     enum: [1, 2, 3]
     form: {group: Basics, showIf: {path: volume.replicas, above: 0}, keepIfSet: true}
+  sync:
+    type: boolean
+    title: Sync to disk
+    description: An object is on disk before it is acknowledged. Without that, writes are faster, but a power cut can lose those of the last 30 seconds.
+    form: {group: Storage}
   apart:
     type: string
     title: Replica placement

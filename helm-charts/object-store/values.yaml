@@ -11,6 +11,8 @@ buckets:                       # created if missing, never removed
 copies: 1                      # of every object, on as many volume servers
 apart: servers                 # copies on different servers, or in different zones (Kubernetes 1.35 and later)
 
+sync: true                     # an object is on disk before it is acknowledged; false is faster
+
 replicas: 1                    # S3 servers
 resources:                     # of each
   cpu: 100m

@@ -20,6 +20,10 @@ FOLDERS = ("/tmp/", "/etc/kafka", "/var/lib/kafka", "/opt/kafka")  # /tmp/ first
 NOBODY_KNOWS = "kafka-1.nowhere.invalid:9093"
 
 STUBBORN = "trap 'echo told' TERM; echo server; while :; do /bin/sleep 0.1; done"  # a server that waits for controllers
+STORAGE = """echo "storage $*"
+folder=$(sed -n 's/^log.dirs=//p' "$4" | tail -n 1)
+mkdir -p "$folder" && echo node.id=0 >"$folder/meta.properties"
+"""
 
 Start = Callable[..., subprocess.CompletedProcess[str]]
 
@@ -65,7 +69,7 @@ def start(tmp_path: Path, inner: socket.socket) -> Start:
         assert script.count(before) == 1
         script = script.replace(before, after)
     program(tmp_path / "start.sh", script)
-    program(tmp_path / "opt/kafka/bin/kafka-storage.sh", 'echo "storage $*"')
+    program(tmp_path / "opt/kafka/bin/kafka-storage.sh", STORAGE)
     program(tmp_path / "bin/sleep", "")
     (tmp_path / "etc/kafka/auth").mkdir(parents=True)
     for secret in ("internal-password", "cluster-id"):
@@ -202,6 +206,15 @@ def test_an_interrupted_format_is_repeated(start: Start, data: Path) -> None:
     answer = start(replicas=1)
     assert answer.stdout.endswith("server\n")
     assert not begun.exists()
+
+
+def test_a_format_counts_only_once_it_is_synced(start: Start, data: Path, tmp_path: Path) -> None:
+    program(tmp_path / "bin/sync", "exit 1")
+    assert "server" not in start(replicas=1).stdout.splitlines()
+    assert not data.exists()
+    program(tmp_path / "bin/sync", "")
+    assert "--standalone" in start(replicas=1).stdout
+    assert [path.name for path in data.parent.rglob("*")] == ["log", "meta.properties"]
 
 
 def test_a_new_broker_starts_when_a_controller_listens(start: Start, refuses: str, listens: str) -> None:

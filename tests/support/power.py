@@ -13,7 +13,7 @@ FALLBACK_METRIC = "1000"
 
 
 def turn(*arguments: str) -> None:
-    """Run the tool with `api off|on` or `node off|on|cut|heal NAME`."""
+    """Run the tool with `api off|on`, `disks on|off` or `node off|on|cut|heal NAME`."""
     tool = os.environ.get("ANYWHERE_CLUSTER_TOOL", "")
     assert tool, "Set ANYWHERE_CLUSTER_TOOL to a command that takes `api off|on` and `node off|on|cut|heal NAME`."
     if arguments[1] in ("off", "cut"):
@@ -32,6 +32,16 @@ def off(kind: str, name: str = "") -> Iterator[None]:
         yield
     finally:
         turn(kind, "on", *rest)
+
+
+@contextmanager
+def cloud_disks() -> Iterator[None]:
+    """Give new claims volumes as a cloud's: of a fixed size and zone, and a power cut loses what was not synced."""
+    turn("disks", "on")
+    try:
+        yield
+    finally:
+        turn("disks", "off")
 
 
 def _keep_routes(node: str) -> None:

@@ -14,6 +14,7 @@ import os
 import re
 import shutil
 import signal
+import subprocess
 import sys
 import tarfile
 import time
@@ -284,6 +285,7 @@ def restore(which: str = "") -> None:
                 )
             part.mkdir()
             unpack(download, part)
+        subprocess.run(["sync", "-f", part], check=True)
         part.rename(target)
     except urllib.error.HTTPError as error:
         raise BackupRefused(f"the object store returned {error.code} {reason(error)}") from None

@@ -29,6 +29,7 @@ def main() -> None:
     clone(part) if SETTINGS["git"]["url"] else unpack(part)
     if Path("/app/env").is_dir():  # what postBuild has made of the repository's files
         subprocess.run(["cp", "-RPf", "/app/src/.", part], check=True)
+    subprocess.run(["sync", "-f", part], check=True)
     if target.is_dir():
         target.rmdir()
     part.rename(target)

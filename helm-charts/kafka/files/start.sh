@@ -113,7 +113,6 @@ found_or_join() {
 
 data=/var/lib/kafka/data/log
 if [ ! -s "$data/meta.properties" ]; then
-  # An interrupted format leaves only empty files.
   if [ -n "$(find "$data" -name '*.log' -size +0 2>/dev/null)" ]; then
     say "the volume has records but no meta.properties, so their owner is unknown. Nothing was deleted." \
       "Restore the file or, if other nodes have the records too, delete the claim data-$HOSTNAME and this pod."
@@ -126,11 +125,16 @@ if [ ! -s "$data/meta.properties" ]; then
   fi
   if [ "$ROLE" = broker ]; then how=; fi
   say "formatting the storage of node $((FIRST_ID + ordinal)) ${how:+($how)}"
-  rm -rf "$data"
+  # Kafka syncs only some of the files that it formats. The folder gets its name once all are on disk.
+  rm -rf "$data" "$data.new"
+  { cat $config; echo "log.dirs=$data.new"; } >$config.format
   # The server's compiler, heap and logging would double the time of this short program.
   KAFKA_HEAP_OPTS=-Xmx128m KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1" KAFKA_JMX_OPTS=" " \
     KAFKA_LOG4J_OPTS=-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory \
-    /opt/kafka/bin/kafka-storage.sh format --cluster-id="$(secret cluster-id)" --config "$config" $how
+    /opt/kafka/bin/kafka-storage.sh format --cluster-id="$(secret cluster-id)" --config "$config.format" $how
+  find "$data.new" -exec sync {} +
+  mv "$data.new" "$data"
+  sync "$data/.."
   # A broker that starts earlier only retries, which takes CPU from a controller on the same machine.
   if [ "$how" != --standalone ]; then
     say "waiting for the controller of another node"

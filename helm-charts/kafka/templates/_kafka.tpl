@@ -139,6 +139,8 @@ connection setup timeout.
 */ -}}
 {{- if ne .role "broker" }}{{ $own = merge $own (dict "controller.quorum.auto.join.enable" true "broker.session.timeout.ms" 4500) }}{{ end -}}
 {{- if ne .role "controller" -}}
+{{- $sync := default "auto" $values.settings.sync -}}
+{{- if or (eq $sync "always") (and (eq $sync "auto") (not $three)) }}{{ $_ := set $own "log.flush.interval.messages" 1 }}{{ end -}}
 {{- $own = merge $own $ofListeners (dict
   "inter.broker.listener.name" "INTERNAL"
   "sasl.mechanism.inter.broker.protocol" "PLAIN"

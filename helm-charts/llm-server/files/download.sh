@@ -21,6 +21,7 @@ if [ -n "$SHA256" ]; then
   digest=$(sha256sum "$FILE.part" | cut -d' ' -f1)
   [ "$digest" = "$SHA256" ] || discard "its SHA-256 is $digest, not $SHA256."
 fi
+sync "$FILE.part"
 mv "$FILE.part" "$FILE"
 others '*.gguf'
 echo "The model is downloaded."

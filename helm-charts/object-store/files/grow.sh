@@ -10,7 +10,7 @@ ETCD=${FILER%%:*}
 
 # A failure here must not end the Job, which would leave objects that nobody serves.
 persist() { until "$@"; do sleep 3; [ -z "${server:-}" ] || kill -0 "$server"; done; }
-has_objects() { ls /data/*.dat >/dev/null 2>&1; }
+has_objects() { ls /data/volumes/*.dat >/dev/null 2>&1; }
 master() { curl -sSL --fail-with-body --max-time 30 "http://${MASTERS%%,*}/$1"; }
 servers() { master dir/status | grep -o '"Url":"[^"]*"'; }
 own_address() { servers | cut -d'"' -f4 | grep -E "^\[?$POD_IP\]?:"; }
@@ -27,7 +27,7 @@ has_placement() {
 evacuate() {
   self=$(own_address) || return 1
   # A move that was interrupted after its copy has left a file twice. The other one may have taken writes since.
-  for number in $(find /data -maxdepth 1 -name '*.dat' | sed -E 's/.*[/_]([0-9]+).dat/\1/'); do
+  for number in $(find /data/volumes -maxdepth 1 -name '*.dat' | sed -E 's/.*[/_]([0-9]+).dat/\1/'); do
     holders=$(master "dir/lookup?volumeId=$number") || return 1
     case $holders in *".$DOMAIN:"*) shell "volume.delete -node $self -volumeId $number"; return 1 ;; esac
   done
@@ -48,10 +48,11 @@ mkdir -p $former
 [ ! -d $single ] || [ -d $former/filerldb2 ] || mv $single $former
 rm -rf $single
 echo "The objects have moved: this object store needs volume servers." >$single
-sync $single $former /data
+sh /etc/anywhere/disk.sh gather
+sync $single $former /data/volumes /data
 
 if has_objects; then
-  weed -logtostderr=true volume -dir=/data -ip="$POD_IP" -ip.bind=0.0.0.0 -master="$MASTERS" -max=1 -preStopSeconds=1 &
+  weed -logtostderr=true volume -dir=/data/volumes -ip="$POD_IP" -ip.bind=0.0.0.0 -master="$MASTERS" -max=1 -preStopSeconds=1 &
   server=$!
   persist own_address
 fi

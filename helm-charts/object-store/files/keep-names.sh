@@ -4,7 +4,9 @@ kept=/data/names.gz
 case $1 in
   save)
     sh /etc/anywhere/save-names.sh >$kept.part
+    sync $kept.part
     mv $kept.part $kept
+    sync /data
     echo "$POD_NAME saved the filer metadata as of $(date -u '+%F %T') UTC"
     ;;
   load)

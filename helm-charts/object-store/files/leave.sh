@@ -2,7 +2,7 @@
 set -eu
 . /etc/anywhere/admin.sh
 self=$POD_NAME.$DOMAIN:8080
-left() { find /data -name '*.dat' -o -name '*.ec[0-9][0-9]' | wc -l; }
+left() { find /data/volumes -name '*.dat' -o -name '*.ec[0-9][0-9]' | wc -l; }
 
 for try in 1 2 3 4 5 6; do
   [ "$(left)" != 0 ] || break

@@ -76,7 +76,7 @@ disk could hold if all were full; a nearly full disk stops accepting writes anyw
 {{/*
 The pod of a component. Takes a component with "command" (arguments of weed), "ports" (name: number, the first probed), "probe", the port's name,
 "health", a path that returns 200 when the server can work, "identities" (true: it reads the S3 identities), "volume", the name of its claim,
-"etcd" (true: a filer with an etcd member), "starter", a script that runs the command.
+"etcd" (true: a filer with an etcd member), "starter", a script that runs the command, "folders", those on the volume that disk.sh prepares.
 */}}
 {{- define "objectStore.pod" -}}
 {{- $root := .context -}}
@@ -106,6 +106,11 @@ spec:
       {{- include "common.containerImage" (dict "context" $root) | nindent 6 }}
       {{- include "common.containerSecurity" $root | nindent 6 }}
       command:
+        {{- if .folders }}
+        - sh
+        - /etc/anywhere/disk.sh
+        - start
+        {{- end }}
         {{- with .starter }}
         - sh
         - /etc/anywhere/{{ . }}
@@ -121,6 +126,10 @@ spec:
         {{- include "objectStore.env" . | nindent 8 }}
         {{- with .env }}
         {{- . | nindent 8 }}
+        {{- end }}
+        {{- with .folders }}
+        - {name: FOLDERS, value: {{ . }}}
+        - {name: SYNC, value: {{ ne (toString $root.Values.sync) "false" | quote }}}
         {{- end }}
         {{- if $hasTls }}
         - {name: WEED_TLS_CERT_REFRESH_INTERVAL, value: 10s}
@@ -138,6 +147,8 @@ spec:
       {{- if .drain }}
       # The pod is removed from the endpoints before it stops responding.
       lifecycle: {preStop: {exec: {command: [sleep, "5"]}}}
+      {{- else if contains "volumes" (default "" .folders) }}
+      lifecycle: {preStop: {exec: {command: [sh, /etc/anywhere/disk.sh, link]}}}
       {{- end }}
       {{- include "objectStore.probes" . | nindent 6 }}
       {{- include "common.resources" . | nindent 6 }}

@@ -13,7 +13,7 @@
 {{- define "objectStore.volumeCommand" -}}
 {{- $part := dict "context" . "component" "volume" -}}
 - volume
-- -dir=/data
+- -dir=/data/volumes
 - -ip=$(POD_NAME).{{ include "common.podDomain" $part }}
 - -ip.bind=0.0.0.0
 - -master={{ include "objectStore.masters" . }}
@@ -67,14 +67,14 @@
 ---
 {{ include "objectStore.statefulSet" (dict
   "context" . "component" "volume" "values" .Values.volume "replicas" .Values.volume.replicas "settle" 15
-  "command" (include "objectStore.volumeCommand" .) "env" (include "objectStore.volumeEnv" .) "volume" "objects" "scripts" true
+  "command" (include "objectStore.volumeCommand" .) "env" (include "objectStore.volumeEnv" .) "volume" "objects" "folders" "volumes" "scripts" true
   "ports" (dict "volume" 8080 "volume-grpc" 18080) "probe" "volume" "inner" (list "volume" "volume-grpc")
 ) }}
 ---
 {{ include "objectStore.statefulSet" (dict
   "context" . "component" "filer" "values" (dict "resources" .Values.filer.resources "persistence" .Values.persistence) "replicas" .Values.filer.replicas
   "etcd" $etcd "starter" (ternary "filer.sh" "" $etcd) "settle" (ternary 10 0 $etcd)
-  "command" (include "objectStore.filerCommand" .) "volume" "names" "env" (include "objectStore.filerEnv" .) "scripts" true
+  "command" (include "objectStore.filerCommand" .) "volume" "names" "folders" (ternary "" "filerldb2" $etcd) "env" (include "objectStore.filerEnv" .) "scripts" true
   "ports" (dict "filer" 8888 "filer-grpc" 18888) "probe" "filer" "health" "/healthz" "inner" (concat (list "filer" "filer-grpc") (ternary (list 2379 2380) list $etcd))
 ) }}
 ---

@@ -1,6 +1,7 @@
 {{- define "objectStore.singleCommand" -}}
 - server
-- -dir=/data
+- -dir=/data/volumes
+- -master.dir=/data
 # Only S3 listens outside of the pod: the other servers in it have no authentication.
 - -ip=127.0.0.1
 - -ip.bind=127.0.0.1
@@ -18,7 +19,7 @@
 {{- if include "objectStore.single" . }}
 {{ include "objectStore.statefulSet" (dict
   "context" . "component" "server" "replicas" 1 "settle" 0
-  "command" (include "objectStore.singleCommand" .) "volume" "data" "identities" true "starter" "single.sh" "scripts" true
+  "command" (include "objectStore.singleCommand" .) "volume" "data" "folders" "volumes filerldb2" "identities" true "starter" "single.sh" "scripts" true
   "ports" (dict "s3" 8333) "probe" "s3" "health" "/healthz" "clients" (include "objectStore.clientPorts" . | fromJsonArray)
 ) }}
 {{- end }}

@@ -87,6 +87,7 @@ case $action in
   restore | drill)
     [ "$action" = restore ] || run check
     run restore "$1:/data" --target /data --verify
+    sync -f /data  # restic syncs nothing, and a server does not sync the files that it finds
     ;;
   import | count)
     [ "$action" = import ] || run check

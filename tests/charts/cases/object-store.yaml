@@ -3,12 +3,13 @@
 # stops: words of what a server does before it stops, by workload. since: examples that need a later Kubernetes than the oldest.
 # alike: parts whose nodes do the same all the time, and which so have no role.
 alike: [server, volume, filer]
-optional: [logins, tls]
+optional: [logins, tls, sync]
 stops: {shop: sleep}
 fixed:
   auth: {adminSecretKey: The-same-every-time, internalKey: Also-the-same-again}
   users: [{name: app, buckets: [data], accessKeyId: SAMEKEY0001, secretAccessKey: TheSameEveryTime}]
 restarts:
+  - {sync: false}
   - {auth: {internalKey: Another-internal-key}}
   - {users: [{name: app, buckets: [data], accessKeyId: SAMEKEY0001, secretAccessKey: AnotherSecretKey0}]}
   - {buckets: [{name: data, versioning: true}]}

@@ -100,7 +100,7 @@ def test_adding_and_removing_a_volume_server_and_an_s3_server_loses_nothing(obje
         client = connected(objects)
         for bucket in BUCKETS[1:]:
             client.put_object(Bucket=bucket, Key="word", Body=bucket.encode())
-        files = ["sh", "-c", "ls /data/*.dat | wc -l"]
+        files = ["sh", "-c", "ls /data/volumes/*.dat | wc -l"]
         assert int(objects.execute("many-volume-3", *files)) > 0, "the new server holds nothing"
         answer = objects.apply(objects.external, "standard")
         assert answer.returncode != 0

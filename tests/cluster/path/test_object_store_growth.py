@@ -71,7 +71,7 @@ def test_nothing_is_lost_although_the_job_is_interrupted(aw, kubectl, s3):
     job = ("-n", NAME, "-l", "app.kubernetes.io/component=growth")
 
     def files(pod):
-        return kubectl("-n", NAME, "exec", pod, "--", "find", "/data", "-name", "*.dat").split()
+        return kubectl("-n", NAME, "exec", pod, "--", "find", "/data/volumes", "-name", "*.dat").split()
 
     def stored():
         return [file for number in range(3) for file in files(f"{NAME}-volume-{number}")]
