@@ -53,7 +53,7 @@ def measure() -> Iterator[Result]:
         print("  kafka: left out, it needs the cluster of $KUBECONFIG", flush=True)
         return
     with portal_on_cluster() as (_, client), some_namespace() as space:
-        values = {"resources": {"memory": "2Gi"}, "auth": {"password": PASSWORD}}
+        values = {"resources": {"memory": "2Gi"}, "auth": {"password": PASSWORD}, "settings": {"sync": "never"}}
         install(client, "kafka", "log", space, plan="small", values=values)
         spec = json.loads(kubectl("-n", space, "get", "pod", "log-0", "-o", "json"))["spec"]
         like_ours = (
