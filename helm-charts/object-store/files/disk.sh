@@ -9,6 +9,9 @@ cd /data
 
 # Charts before 2.7.0 keep the volume files in /data itself, and after a rollback they follow these links.
 link() {
+  for file in *.dat *.idx *.vif; do
+    [ ! -L "$file" ] || [ -e "$file" ] || rm "$file"
+  done
   for file in volumes/*.dat volumes/*.idx volumes/*.vif; do
     [ ! -f "$file" ] || [ -e "${file#*/}" ] || ln -s "$file" .
   done
@@ -32,7 +35,7 @@ case $1 in
       [ -e "$folder" ] || mkdir "$folder"
       if [ "$SYNC" = false ]; then
         chattr -R -S "$folder" 2>/dev/null || true
-      elif ! chattr -R +S "$folder"; then
+      elif ! problems=$(chattr -R +S "$folder" 2>&1) || [ -n "$problems" ]; then  # BusyBox's exits with 0 when it fails
         echo "Writes to /data/$folder are not synced, so a power cut can lose the latest objects. Use a volume with ext4 or XFS." >&2
       fi
       sync "$folder" .
