@@ -21,6 +21,7 @@ from services.core.rules.procedures import suspension
 from services.core.rules.providers.causes import INSTALL_FAILED
 from services.watcher.full_volumes import FullVolumes
 from services.watcher.heartbeats import Heartbeats
+from services.watcher.maintenance import Maintenance, is_at_rest
 from services.watcher.object_cache import CachedObjects, ObjectCache, WatchedService
 from services.watcher.sources import RELEASE
 from services.watcher.writability import Writability
@@ -32,7 +33,7 @@ REASON_LENGTH = 500
 class ShownHealth:
     """The health of a service as stored in the database; `digest` is the digest of its objects.
 
-    The last two fields are what the watcher remembers between evaluations.
+    The last three fields are what the watcher remembers between evaluations.
     """
 
     verdict: str
@@ -42,6 +43,7 @@ class ShownHealth:
     digest: str = ""
     writability: Writability | None = None  # of a service with roles
     volumes: FullVolumes | None = None  # while it is not healthy
+    maintenance: Maintenance | None = None
 
 
 @dataclass
@@ -137,17 +139,21 @@ def _observe(
         return Health(shown.verdict, shown.code, shown.reason), None
     found = cache.objects_of(service)
     if any(suspension.is_stopped(obj) for obj in found.objects):
-        shown.writability = shown.volumes = None
+        shown.writability = shown.volumes = shown.maintenance = None
         return _suspended(suspension.running(found.pods)), _objects(found, now, zones)
     status = newest[1]
     is_applied = not status.startswith("pending") and status != "uninstalling"
     unseen = {"Job", "Pod", *forbidden}  # Jobs and Pods may end and be deleted
     missing = [{"kind": r.kind, "name": r.name} for r in found.missing if is_applied and r.kind not in unseen]
-    progressing_since = shown.since if shown.verdict == PROGRESSING else None
+    maintenance = shown.maintenance or Maintenance()
+    is_progressing = shown.verdict == PROGRESSING
+    progressing_since = max(shown.since, maintenance.seen_at or shown.since) if is_progressing and shown.since else None
     health = service_health(
         found.objects, found.pods, found.claims, found.events, now,
         missing=missing, progressing_since=progressing_since,
     )  # fmt: skip
+    health = maintenance.judge(health, found, now)
+    shown.maintenance = None if is_at_rest(health, found) else maintenance
     was_crashing = shown.verdict in (FAILED, DEGRADED) and shown.code.startswith("container.")
     if was_crashing and health.verdict == PROGRESSING and any(just_restarted(pod, now) for pod in found.pods):
         health = Health(shown.verdict, shown.code, shown.reason)  # until it stays up; else restarts look like starts

@@ -11,6 +11,8 @@ from uuid import UUID
 from anywhere.alerts.observations import Known, Observation, Subject, source
 from anywhere.clusters.connection import PORTAL
 from anywhere.clusters.models import Cluster, ClusterState, Credential
+from anywhere.kubernetes.health.scheduling import MAINTENANCE_SECONDS
+from anywhere.lib.times import parse_time
 
 FRESH = timedelta(seconds=25)  # an inventory counts once: two must agree before a node alert is sent
 READ_AGAIN = timedelta(seconds=15)  # early enough for the next run of the task that reads inventories
@@ -47,9 +49,9 @@ def clusters(known: Known, now: datetime) -> Iterator[Observation]:
     fresh = rows.filter(reachable=True, inventory_at__gt=now - FRESH).values_list("pk", "inventory__nodes")
     for id_, found in fresh:
         if found is not None and str(id_) in registered:
-            yield from _nodes(registered[str(id_)], found, nodes[str(id_)])
+            yield from _nodes(registered[str(id_)], found, nodes[str(id_)], now)
         elif str(id_) in registered and registered[str(id_)].namespace:  # connected again, for one namespace only
-            yield from _nodes(registered[str(id_)], [], nodes[str(id_)])
+            yield from _nodes(registered[str(id_)], [], nodes[str(id_)], now)
     ending = {one.key: one for one in _credentials(now)}
     yield from ending.values()
     for organization, key in own:
@@ -80,9 +82,14 @@ def _reachability(row: Cluster) -> Observation:
     )
 
 
-def _nodes(row: Cluster, nodes: Sequence[Mapping[str, Any]], known: Sequence[str]) -> Iterator[Observation]:
+def _nodes(
+    row: Cluster, nodes: Sequence[Mapping[str, Any]], known: Sequence[str], now: datetime
+) -> Iterator[Observation]:
     away = [str(node["name"]) for node in nodes if not node["ready"]]
+    excused = {str(node["name"]) for node in nodes if _is_in_maintenance(node, now)}
     for name in away:
+        if name in excused and node_key(row.pk, name) not in known:
+            continue
         yield Observation(
             row.organization_id,
             node_key(row.pk, name),
@@ -96,6 +103,11 @@ def _nodes(row: Cluster, nodes: Sequence[Mapping[str, Any]], known: Sequence[str
         )
     for key in set(known) - {node_key(row.pk, name) for name in away}:
         yield Observation(row.organization_id, key, is_failing=False)
+
+
+def _is_in_maintenance(node: Mapping[str, Any], now: datetime) -> bool:
+    since = parse_time(node.get("maintenance_since"))
+    return since is not None and (now - since).total_seconds() < MAINTENANCE_SECONDS
 
 
 def _credentials(now: datetime) -> Iterator[Observation]:

@@ -198,7 +198,7 @@ def pod(obj: Mapping[str, Any]) -> Kept:
     Its total requests are stored in the pod-level `resources` field, which the API also allows.
     """
     spec, status = obj.get("spec") or {}, obj.get("status") or {}
-    conditions = _conditions_of(status, "Ready", "PodScheduled")
+    conditions = _conditions_of(status, "Ready", "PodScheduled", "DisruptionTarget")
     is_ready = is_running_and_ready(obj)
     if not is_ready:
         conditions += _conditions_of(status, "ContainersReady")

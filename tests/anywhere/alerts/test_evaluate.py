@@ -11,6 +11,7 @@ from anywhere.alerts import observations, portal, tasks
 from anywhere.alerts.models import Alert, Channel, Notice, NoticeEntry
 from anywhere.alerts.operations import outbox
 from anywhere.clusters.models import Credential
+from anywhere.clusters.rules import inventory
 from anywhere.operations import process_heartbeats
 from anywhere.operations.models import Operation
 from services.core.models import Service
@@ -75,6 +76,23 @@ def test_a_node_that_is_off_gives_one_alert(world):
     assert sent_codes() == [("opened", "cluster.node_away")]
     assert "worker-2" in Alert.objects.get(state="open").title
     assert Alert.objects.get(state="open").affected_count == 2
+
+
+@pytest.mark.parametrize(("is_cordoned", "quiet_minutes"), [(True, 9), (False, 0)])
+def test_a_cordoned_node_may_be_off_for_ten_minutes(world, is_cordoned, quiet_minutes):
+    cluster = factories.cluster(world.organization, "production")
+    ready = {"type": "Ready", "status": "Unknown", "lastTransitionTime": world.now.isoformat()}
+    node = {"metadata": {"name": "a"}, "spec": {"unschedulable": is_cordoned}, "status": {"conditions": [ready]}}
+
+    def wait(minutes: int) -> list[tuple[str, str]]:
+        for _ in range(2 * minutes):
+            seen = {"inventory": {"nodes": inventory.nodes([node], [])}, "inventory_at": world.now}
+            type(cluster).objects.filter(pk=cluster.pk).update(**seen)
+            world.wait(seconds=30)
+        return sent_codes()
+
+    assert wait(quiet_minutes) == []
+    assert wait(3) == [("opened", "cluster.node_away")]
 
 
 def test_a_running_operation_and_a_mute_suppress_notices(world):

@@ -15,6 +15,7 @@ import pytest
 import yaml
 
 from anywhere.kubernetes.errors import Unreachable
+from anywhere.kubernetes.health.scheduling import MAINTENANCE
 from anywhere.lib.times import require_time
 from catalog.models import Package, Version
 from catalog.rules.values import overlay
@@ -64,7 +65,7 @@ class Scene:
     def pod(self, number: int, label: str = "", ready: bool = True, updated: int | None = None, **more: Any) -> None:
         self.ready[number] = ready
         containers = {"type": "ContainersReady", "status": str(ready or more.get("is_marked", False))}
-        conditions = [{"type": "Ready", "status": str(ready)}, containers]
+        conditions = [{"type": "Ready", "status": str(ready)}, containers, *more.get("conditions", ())]
         status = {"phase": "Running", "conditions": conditions, "containerStatuses": more.get("containers", [])}
         meta = {"uid": f"u{number}", "labels": {LABEL: label} if label else {}, **more.get("meta", {})}
         counts = {"replicas": self.size, "readyReplicas": sum(self.ready.values()), "observedGeneration": 1}
@@ -158,6 +159,84 @@ def test_a_rolling_update_never_fails_and_its_pause_counts():
     scene.pod(0, "replica")
     assert scene.wait(5)[0] == "healthy" and "failed" not in dict(scene.changes).values()
     assert scene.takeovers == [("db-2 took over from db-0", roles.SWITCHOVER)] and scene.down == 40
+
+
+CORDONED = (
+    "0/3 nodes are available: 1 node(s) were unschedulable, 2 node(s) didn't match PersistentVolume's node affinity."
+)
+REPLACED = "0/2 nodes are available: 2 node(s) didn't match PersistentVolume's node affinity."
+NO_ROOM = "0/3 nodes are available: 1 node(s) were unschedulable, 2 Insufficient memory."
+CRASHED = {"state": {"waiting": {"reason": "CrashLoopBackOff"}}, "lastState": {"terminated": {"exitCode": 1}}}
+
+
+def evict(scene: Scene, number: int, label: str = "replica") -> None:
+    now = scene.now.isoformat()
+    evicted = {
+        "type": "DisruptionTarget",
+        "status": "True",
+        "reason": "EvictionByEvictionAPI",
+        "lastTransitionTime": now,
+    }
+    scene.pod(number, label, conditions=[evicted], meta={"deletionTimestamp": now})
+    scene.wait(2)
+
+
+def leave_unscheduled(scene: Scene, number: int, message: str) -> None:
+    unscheduled = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": message}
+    scene.pod(number, ready=False, conditions=[unscheduled], meta={"creationTimestamp": scene.now.isoformat()})
+
+
+@pytest.mark.parametrize("message", [CORDONED, REPLACED, NO_ROOM])
+def test_nodes_that_are_drained_in_turn_are_in_maintenance(message):
+    scene = postgresql()
+    for number in (1, 2, 0):
+        evict(scene, number)
+        if number == 0:
+            scene.pod(1, "primary")
+        leave_unscheduled(scene, number, message)
+        assert scene.wait(590) == ("progressing", MAINTENANCE) and f"node{number}" in scene.shown.reason
+        scene.pod(number, ready=False)
+        scene.wait(60)
+        scene.pod(number, "replica")
+    assert scene.wait(1)[0] == "healthy" and scene.shown.maintenance is None
+    assert not {"degraded", "failed"} & {state for _, state in scene.changes} and scene.down <= 2
+    assert scene.takeovers == [("db-1 took over from db-0", roles.SWITCHOVER)]
+
+
+def test_a_maintenance_that_lasts_is_a_problem():
+    scene = postgresql()
+    evict(scene, 1)
+    leave_unscheduled(scene, 1, CORDONED)
+    assert scene.wait(625) == ("degraded", "placement.volume_elsewhere") and "node1" in scene.shown.reason
+
+
+@pytest.mark.parametrize(
+    ("message", "verdict"), [(CORDONED, "progressing"), (REPLACED, "degraded"), (NO_ROOM, "degraded")]
+)
+def test_without_an_eviction_only_a_cordon_that_keeps_a_pod_from_its_place_is_maintenance(message, verdict):
+    scene = postgresql()
+    leave_unscheduled(scene, 1, message)
+    assert scene.wait(60)[0] == verdict
+
+
+def test_the_only_server_fails_when_its_node_is_drained():
+    scene = Scene(declared("postgresql", "small"), size=1)
+    evict(scene, 0)
+    leave_unscheduled(scene, 0, CORDONED)
+    assert scene.wait(30) == ("failed", "placement.volume_elsewhere") and "node0" in scene.shown.reason
+
+
+def test_maintenance_hides_neither_a_crash_nor_a_failed_probe():
+    scene = Scene(declared("rabbitmq"), size=5)
+    evict(scene, 1)
+    leave_unscheduled(scene, 1, CORDONED)
+    assert scene.wait(30)[1] == MAINTENANCE
+    scene.pod(2, ready=False, containers=[{"name": "server", "restartCount": 3, **CRASHED}])
+    assert scene.wait(30)[0] == "degraded"
+    scene.pod(2)
+    assert scene.wait(1)[1] == MAINTENANCE
+    scene.cache.set_services([replace(scene.cache.services[scene.id], probed=("failed", "It takes no writes."))])
+    assert scene.wait(1) == ("failed", "probe.failed")
 
 
 def test_ready_servers_without_a_primary_fail_after_the_time_of_a_switchover():

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from anywhere.kubernetes import kinds
-from anywhere.kubernetes.objects import is_condition_true, mappings_at, name_of, namespace_of, text_at
+from anywhere.kubernetes.objects import condition, is_condition_true, mappings_at, name_of, namespace_of, text_at
 from anywhere.lib import pod_resources
 from anywhere.lib.quantities import number
 
@@ -62,12 +62,19 @@ def nodes(raw_nodes: Sequence[Object], raw_pods: Iterable[Object] | None) -> lis
             "ready": is_condition_true(node, "Ready"),
             "roles": sorted(key.removeprefix(ROLE_LABEL) for key in labels(node) if key.startswith(ROLE_LABEL)),
             "unschedulable": repels_pods(node),
+            "maintenance_since": _maintenance_since(node),
             "taints": [_taint(taint) for taint in (node.get("spec") or {}).get("taints") or []][:20],
             "allocatable": parse_amounts((node.get("status") or {}).get("allocatable")),
             "requested": None if raw_pods is None else requested.get(name_of(node), make_amounts()),
         }
         for node in raw_nodes
     ]
+
+
+def _maintenance_since(node: Object) -> str:
+    """Return since when a cordoned node is not ready, as during its reboot; "" for any other."""
+    is_away = (node.get("spec") or {}).get("unschedulable") and not is_condition_true(node, "Ready")
+    return str(condition(node, "Ready").get("lastTransitionTime") or "") if is_away else ""
 
 
 def repels_pods(node: Object) -> bool:

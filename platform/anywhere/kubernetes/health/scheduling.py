@@ -11,6 +11,9 @@ from anywhere.kubernetes.objects import Raw, elapsed, mapping_at, name_of, names
 from anywhere.lib import pod_resources
 
 GRACE_SECONDS = 8.0
+MAINTENANCE = "placement.maintenance"  # a pod waits for a drained node, and others of its workload serve
+MAINTENANCE_SECONDS = 600.0  # how long a drained node may stay away before that is a problem
+CORDONED = "were unschedulable"
 CHANGE = {"action": "change", "title": "Ask for less", "detail": "Choose a smaller plan or lower requests."}
 RETRY = {"action": "retry", "title": "Retry", "detail": "After the cluster has free capacity."}
 
@@ -19,9 +22,7 @@ _SHORT = re.compile(r"\b(\d+) Insufficient ([\w./-]+)")
 _CLAIM = re.compile(r"unbound immediate PersistentVolumeClaims|persistentvolumeclaim \"[^\"]*\" not found", re.I)
 VOLUME_ELSEWHERE = re.compile(r"volume node affinity conflict|didn't match PersistentVolume's node affinity")
 _VOLUME = re.compile(rf"{VOLUME_ELSEWHERE.pattern}|didn't find available persistent volumes", re.I)
-_TRANSIENT = re.compile(
-    r"node\.kubernetes\.io/(not-ready|unreachable)|were unschedulable|network-unavailable|uninitialized"
-)
+_TRANSIENT = re.compile(rf"node\.kubernetes\.io/(not-ready|unreachable)|{CORDONED}|network-unavailable|uninitialized")
 _TAINT = re.compile(r"untolerated taint(?:\(s\))?(?: \{([^}]*)\})?")
 
 

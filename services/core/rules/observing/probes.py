@@ -12,6 +12,7 @@ from typing import Any
 
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.health import DEGRADED, FAILED, HEALTHY, Health
+from anywhere.kubernetes.health.scheduling import MAINTENANCE
 from anywhere.kubernetes.objects import Raw, mapping_at, value_at
 from catalog.rules.values import fill_in
 from services.core.rules.procedures import commands
@@ -127,7 +128,9 @@ def selects(selector: Mapping[str, str], workload: Raw) -> bool:
 
 def with_problem(health: Health, verdict: str, reason: str) -> Health:
     """Return the health that objects give, made worse by the problem that the last probe found."""
-    is_worse = health.verdict == HEALTHY or (health.verdict, verdict) == (DEGRADED, FAILED)
+    is_worse = (
+        health.verdict == HEALTHY or health.code == MAINTENANCE or (health.verdict, verdict) == (DEGRADED, FAILED)
+    )
     if not verdict or not is_worse:
         return health
     return Health(verdict, "probe.failed" if verdict == FAILED else "probe.warning", reason)
