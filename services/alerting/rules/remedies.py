@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from anywhere.kubernetes.health import images
+
 REMEDIES = {
     "capacity": "Free resources on the cluster, add a node, or choose a smaller plan.",
     "container": "Read the service's logs: the last lines before the container stopped tell why.",
     "container.out_of_memory": "Choose a larger plan, or raise the memory limit in the values.",
     "image": "Check that the registry answers and the image exists, then retry.",
+    "image.rate_limited": images.WHY["image.rate_limited"],
     "placement": "Check the cluster's nodes: their taints, labels and volumes prevent the pods from being scheduled.",
     "pod": "Check the service's events, which name the pod and the node.",
     "quota": "Raise the quota of the namespace, or choose a smaller plan.",

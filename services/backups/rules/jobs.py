@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import hashlib
+import json
 import re
 from base64 import b64encode
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from importlib.resources import files
+from itertools import islice
 from typing import Any, NotRequired, TypedDict
 
 from anywhere.kubernetes.objects import mapping_at, mappings_at, name_of, text_at
+from anywhere.kubernetes.release_health.workload_pods import mounted_claims
 from services.backups.rules import logins, placement
 from services.builds.rules import runtimes
 from services.core.rules.network.meshes import NATIVE_SIDECAR
@@ -141,11 +144,27 @@ def backup_pod(name: str, mount: Mount, volume: str, paths: Sequence[str], *, li
     return {**pod, "affinity": {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [beside]}}}
 
 
-def restore_pod(name: str, mount: Mount, volume: str, snapshot: str) -> Object:
-    """Return the pod that fills a volume."""
-    return pod_of(
-        mount, {"persistentVolumeClaim": {"claimName": volume}}, restic_container(name, mount, "restore", snapshot)
-    )
+def rooms(claims: Iterable[str], manifest: Sequence[Object]) -> dict[str, Object]:
+    """Return the resources of the pod that will mount each claim. Of one pod's claims, only the first gets them."""
+    first: dict[tuple[str, str], tuple[str, Object]] = {}
+    for claim in claims:
+        for pod, _ in islice(_mounting(claim, manifest), 1):
+            is_shared = claim in mounted_claims(pod)  # else it is of one member of a StatefulSet
+            member = (json.dumps(pod), "0" if is_shared else claim.rpartition("-")[2])
+            first.setdefault(member, (claim, placement.room_for(pod, _RESOURCES["requests"])))
+    return dict(first.values())
+
+
+def restore_pod(name: str, mount: Mount, volume: str, snapshot: str, room: Object | None = None) -> Object:
+    """Return the pod that fills a volume, on a node with `room` for the service: the volume stays in its zone.
+
+    An init container that does nothing requests that room, so restic's own limits stay as they are.
+    """
+    restic = restic_container(name, mount, "restore", snapshot)
+    pod = pod_of(mount, {"persistentVolumeClaim": {"claimName": volume}}, restic)
+    if not room:
+        return pod
+    return {**pod, "initContainers": [{**container_of("room", IMAGE, ["true"], mount), "resources": room}]}
 
 
 def drill_pod(name: str, mount: Mount, snapshot: str, count: Mapping[str, Any] | None) -> Object:

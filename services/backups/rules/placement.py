@@ -6,6 +6,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from anywhere.kubernetes.objects import mapping_at, mappings_at
+from anywhere.lib import pod_resources
+from anywhere.lib.quantities import exact
 from services.core.rules.network.gateways import selects
 
 Object = dict[str, Any]
@@ -37,3 +39,10 @@ def spread_like(pod: Object, group: str) -> Object:
     if constraints := mappings_at(pod, "spec", "topologySpreadConstraints"):
         settings["topologySpreadConstraints"] = list(map(for_group, constraints))
     return settings
+
+
+def room_for(pod: Object, least: Mapping[str, str]) -> Object:
+    """Return the resources of a container that needs as much of a node as a whole pod does, or the least amounts."""
+    needed = pod_resources.requests(pod["spec"])
+    amounts = {**least} | {name: f"{amount:f}" for name, amount in needed.items() if amount > exact(least.get(name, 0))}
+    return {"requests": amounts, "limits": amounts}

@@ -14,6 +14,7 @@ from services.core.rules.observing.probes import CHECK_KINDS, ProbeResult
 Action = Mapping[str, Any]
 
 UNCHANGED = "Nothing was changed."
+KEEPS_RUNNING = "The service keeps running unchanged."
 NOTHING_APPLIED = "Nothing was applied."
 KEEP_VOLUMES = "What was applied stays in the cluster, volumes too."
 KEEP_APPLIED = "What was applied before stays as it is."
@@ -91,7 +92,7 @@ def revision_applied(revision: int, namespace: str) -> str:
 def preflight_failed(errors: Sequence[Finding], kind: str) -> OperationFailed:
     """Return the failure of a service that does not fit its cluster."""
     if kind != "install":
-        return findings_failure(errors, "The service keeps running unchanged.", next_actions(kind))
+        return findings_failure(errors, KEEPS_RUNNING, next_actions(kind))
     actions = [{**one, "detail": _ACTIONS_BEFORE_INSTALL[one["action"]]} for one in next_actions(kind)]
     return findings_failure(errors, NOTHING_APPLIED, actions)
 
@@ -110,6 +111,25 @@ def findings_failure(errors: Sequence[Finding], kept: str, actions: Sequence[Act
         whose="cluster" if first.code.startswith("preflight.forbidden") else "yours",
         kept=kept,
         next=actions,
+    )
+
+
+def image_not_pulled(why: Cause, kind: str) -> OperationFailed:
+    """Return the failure of a change whose new image cannot be pulled."""
+    return OperationFailed(
+        why.detail, code=why.code, title=why.title, whose=why.whose, kept=KEEPS_RUNNING, next=next_actions(kind)
+    )
+
+
+def pull_too_slow(node: str, minutes: int, kind: str) -> OperationFailed:
+    """Return the failure of a change whose new images have not arrived in time."""
+    return OperationFailed(
+        f"Check the node {node} and its connection to the registry, then retry.",
+        code="image.pull_too_slow",
+        title=f"The new images were not pulled within {minutes} minutes",
+        whose="cluster",
+        kept=KEEPS_RUNNING,
+        next=next_actions(kind, [ACTIONS["retry"]]),
     )
 
 

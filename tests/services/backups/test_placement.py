@@ -3,6 +3,7 @@
 import pytest
 from django.utils import timezone
 
+from anywhere.lib import pod_resources
 from services.backups import selectors
 from services.backups.operations import sync
 from services.backups.rules import jobs, placement
@@ -36,6 +37,36 @@ def test_a_volume_is_filled_where_the_new_pods_may_run_and_apart_from_the_others
     assert (pod["affinity"]["nodeAffinity"], pod["affinity"]["podAntiAffinity"][REQUIRED]) == (nodes, [group, other])
     assert pod["topologySpreadConstraints"] == [{"maxSkew": 1, **group}]
     assert jobs.as_mounted_by(stored, "unknown", manifest, {})["pod"].keys() == {"securityContext", "tolerations"}
+
+
+def test_a_volume_is_filled_on_a_node_with_room_for_its_pod():
+    server = {
+        "volumeMounts": [{"name": "data"}, {"name": "log"}],
+        "resources": {"limits": {"memory": "8Gi", "a.b/gpu": 1}},
+    }
+    spec = {"containers": [server, {"resources": {"requests": {"cpu": "1500m", "memory": "64Mi"}}}]}
+    claims = [{"metadata": {"name": name}} for name in ("data", "log")]
+    manifest = [{"metadata": {"name": "db"}, "spec": {"template": {"spec": spec}, "volumeClaimTemplates": claims}}]
+    rooms = jobs.rooms(["data-db-0", "data-db-1", "log-db-0", "log-db-1", "unknown"], manifest)
+    assert list(rooms) == ["data-db-0", "data-db-1"]
+    mount = jobs.Mount(image="i", labels={}, claim={}, pod={"securityContext": {}})
+    pod = jobs.restore_pod("job", mount, "data-db-0", "latest", rooms["data-db-0"])
+    assert pod_resources.requests(pod) == pod_resources.requests(spec)
+
+
+@with_database
+def test_a_restore_requests_what_the_service_does(world, service):
+    def with_requests(request):
+        objects = render(request)
+        objects[1]["spec"]["template"]["spec"]["containers"][0] |= {
+            "resources": {"requests": {"memory": "2Gi"}},
+            "volumeMounts": [{"name": "data", "mountPath": "/data"}],
+        }
+        return objects
+
+    render, world.cell.render = world.cell.render, with_requests
+    assert run(world, service).state == run(world, service, "restore/", {"name": "then"}).state == "succeeded"
+    assert pod_resources.requests(world.cell.jobs[-1])["memory"] == 2 * 2**30
 
 
 @with_database

@@ -173,7 +173,7 @@ def _of_container(obj: Raw, status: Raw, now: datetime | None) -> Cause | None:
     if waiting in _IMAGE_REASONS:
         image = text_at(status, "image") or _image(obj, name)
         code, title, certain = images.read(image, waiting, message)
-        whose = "cluster" if code == "image.registry_unreachable" else "yours"
+        whose = "cluster" if code in ("image.registry_unreachable", "image.rate_limited") else "yours"
         found = _about(obj, status, code, title, message, certain=certain, whose=whose, rank=10, reason=waiting)
         return replace(found, detail=images.WHY.get(code, found.detail))
     if waiting in _CONFIG_REASONS:

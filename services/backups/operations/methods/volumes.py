@@ -74,13 +74,14 @@ def fill_volumes(run: Run, gateways: Gateways, service: Service) -> None:
         created = _create_claims(run, kubernetes, service, [wanted[name] for name in pairs])
         run.left_behind = f"The volumes {', '.join(pairs)} are partly restored. A retry continues." if pairs else ""
         started, namespace = {}, namespaces.find(service.cluster, kubernetes, service.namespace)
+        rooms = jobs.rooms(pairs, objects)
         for name, volume in pairs.items():
             repository = source.backup_repositories.get(volume=stored[volume])
             meta = job_runs.metadata(repository, service.namespace, "restore", service.pk)
             meta["labels"][placement.GROUP] = jobs.group_of(name)
             snapshot = restore.snapshots[repository.volume]
             mount = jobs.as_mounted_by(repository.mount, name, objects, namespace)
-            pod = partial(jobs.restore_pod, mount=mount, volume=name, snapshot=snapshot)
+            pod = partial(jobs.restore_pod, mount=mount, volume=name, snapshot=snapshot, room=rooms.get(name))
             started[repository] = job_runs.start(run, kubernetes, repository, meta, pod, service)
         outcomes = job_runs.finish(run, kubernetes, started, STEP)
         if problems := {one.volume: outcome.problem for one, outcome in outcomes.items() if outcome.problem}:

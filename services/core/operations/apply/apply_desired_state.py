@@ -29,7 +29,7 @@ from services.core import extensions
 from services.core.errors import service_uninstalled
 from services.core.models import Revision, Service, ServiceState
 from services.core.operations import failures
-from services.core.operations.apply import guided_upgrade, rollback_offer, stored_secrets
+from services.core.operations.apply import guided_upgrade, pull_images, rollback_offer, stored_secrets
 from services.core.operations.apply.apply_release import apply_release, helm_request, state_before_apply
 from services.core.operations.checks import permissions, preflight
 from services.core.operations.checks.namespaces import new_namespace
@@ -101,6 +101,7 @@ def _apply(run: Run, service: Service) -> None:
             ensure_namespace(run, gateways, service.cluster, service.namespace)
             binding_copies.ensure(run, gateways, service, "namespace")
             restoring.put_secrets_back(gateways, service)
+        pull_images.pull(run, gateways.kubernetes)
         for prepare in extensions.BEFORE_APPLY:
             prepare(run, gateways, service)
         with _recorded_stop(run, service):
@@ -284,6 +285,8 @@ def _preflight(
         if errors:
             permissions.wait_for(run, errors)
             raise failures.preflight_failed(errors, run.operation.kind)
+        if upgrade:
+            pull_images.plan(run, gateways, service, checked.objects)
         guided_scaling.plan_rounds(run, service, wanted, gateways, newest, checked.objects)
     return checked.objects
 

@@ -16,7 +16,7 @@ from services.core.selectors.effective_values import APPLYING_KINDS
 
 KIND = "finish"
 STEPS_AFTER_APPLY = {"settle", "probe", "binding"}  # the steps that follow when everything was applied
-USUAL_STEPS = {"preflight", "namespace", "apply", *STEPS_AFTER_APPLY}
+USUAL_STEPS = {"preflight", "namespace", "pull", "apply", *STEPS_AFTER_APPLY}
 
 
 def unfinished_services(limit: int = 50) -> list[Service]:

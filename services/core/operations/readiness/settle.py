@@ -11,7 +11,7 @@ from typing import Any
 from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import GatewayError
-from anywhere.kubernetes.health import Cause
+from anywhere.kubernetes.health import Cause, images
 from anywhere.kubernetes.release_health import cause, service_health, waits_for_work, workload_rows
 from anywhere.kubernetes.release_health.event_causes import events_about
 from anywhere.lib import redact
@@ -74,7 +74,8 @@ def settle(
         if not seen.missing and health.verdict in {"healthy", "suspended"} and until(seen):
             run.detail(step, "")
             break
-        run.detail(step, health.reason)
+        reason = f"{health.reason} {images.WHY.get(health.code, '')}".strip()
+        run.detail(step, reason)
         delete_blocking_pods(run, gateways, service, seen)
         app = next(wrong_port.starting_apps(service, seen.pods), None)
         why = wrong_port.check(run, gateways, service, app, now) if app else None
@@ -90,7 +91,7 @@ def settle(
             if not seen.missing and waits_for_work(seen.objects, seen.pods, seen.claims, seen.events, now):
                 break
             missing = [f"{ref.kind} {ref.name}" for ref in seen.missing[:3]]
-            raise failures.not_ready_in_time(health.reason, missing, seconds // 60, run.operation.kind)
+            raise failures.not_ready_in_time(reason, missing, seconds // 60, run.operation.kind)
         if is_wakeable and why is None:
             is_watched = service.state == ServiceState.PRESENT
             pauses = (RECHECK_SECONDS[:2] if app else RECHECK_SECONDS) if is_watched else RECHECK_SECONDS[:1]

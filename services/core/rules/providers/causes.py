@@ -27,6 +27,7 @@ TITLES = {
     "image.never_pulled": "An image is not on the node, and pulling is forbidden",
     "image.not_found": "An image was not found",
     "image.pull_denied": "The registry requires a login for an image",
+    "image.rate_limited": "The registry of an image limits the rate of pulls",
     "image.registry_unreachable": "The registry of an image could not be reached",
     "job.failed": "A job failed",
     "operation.cancelled": "It was cancelled",
