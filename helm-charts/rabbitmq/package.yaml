@@ -129,5 +129,6 @@ snippets:
       spring.rabbitmq.password=${RABBITMQ_PASSWORD}
       spring.rabbitmq.publisher-confirm-type=correlated
 notes: >-
-  A durable queue is a quorum queue unless it is declared otherwise. Use publisher confirms, and reconnect when a connection ends. The
+  A durable queue is a quorum queue unless it is declared otherwise. It drops a message at its 21st failed delivery, unless it has a dead letter
+  exchange or x-delivery-limit is -1. It has priorities, but refuses x-max-priority. Use publisher confirms, and reconnect when a connection ends. The
   management page takes the same user and password.

@@ -42,11 +42,13 @@ def measure_grants(
     spans = UsageSpan.objects.filter(service=OuterRef("service"), is_installed=True, start__lt=OuterRef("until"))
     last_plan = Coalesce(Subquery(spans.order_by("-start").values("plan")[:1]), "service__plan")
     of_grant = ("pk", "organization", "service", "created_at", "until", "plan", "availability_targets")
-    of_service = ("service__observed_at", "service__health_since", "service__verdict")
+    of_service = ("service__observed_at", "service__health_since", "service__verdict", "service__created_at")
     rows = grants.annotate(until=_managed_until(end), plan=last_plan).values_list(*of_grant, *of_service)
-    for grant, organization, service, granted_at, until, plan, targets, observed_at, since, verdict in rows:
+    for grant, organization, service, granted_at, until, plan, targets, observed_at, since, verdict, born in rows:
         last = min(until, down_until.get(service) or observed_at or start)
-        measured = availability.of_sightings(sightings[service], (since, verdict), max(start, granted_at), last)
+        measured = availability.of_sightings(
+            sightings[service], (since, verdict), max(start, granted_at), last, is_new=born >= start
+        )
         level = ServiceLevel(
             until,
             plan,

@@ -350,7 +350,7 @@ class ClusterWatch:
             for event, kind in shown.writability.take_events(now) if shown.writability else ():
                 self.updates.on_event(ServiceEvent(service, event, kind))
             if self._questions:
-                self._questions.put(service, self.cache.services[service].namespace, shown.writability, shown.volumes)
+                self._questions.put(service, self.cache.services[service].namespace, shown.writability, shown.logs)
             if count % 50 == 49:
                 await asyncio.sleep(0)
 

@@ -19,7 +19,7 @@ from services.core.rules.network import connection
 from services.core.rules.observing import probes
 from services.core.rules.procedures import suspension
 from services.core.rules.providers.causes import INSTALL_FAILED
-from services.watcher.full_volumes import FullVolumes
+from services.watcher.crash_logs import CrashLogs
 from services.watcher.heartbeats import Heartbeats
 from services.watcher.maintenance import Maintenance, is_at_rest
 from services.watcher.object_cache import CachedObjects, ObjectCache, WatchedService
@@ -42,7 +42,7 @@ class ShownHealth:
     since: datetime | None
     digest: str = ""
     writability: Writability | None = None  # of a service with roles
-    volumes: FullVolumes | None = None  # while it is not healthy
+    logs: CrashLogs | None = None  # while it is not healthy
     maintenance: Maintenance | None = None
 
 
@@ -130,7 +130,7 @@ def _observe(
 ) -> tuple[Health, Mapping[str, Any] | None]:
     newest = cache.newest(service)
     if newest is None:
-        shown.writability = shown.volumes = None
+        shown.writability = shown.logs = None
         if cache.services[service].applied and RELEASE not in forbidden:
             return Health(FAILED, "release.missing", "The cluster has no release of this service."), None
         pending = Health(UNKNOWN, "release.not_installed", "Nothing is installed yet.")
@@ -139,7 +139,7 @@ def _observe(
         return Health(shown.verdict, shown.code, shown.reason), None
     found = cache.objects_of(service)
     if any(suspension.is_stopped(obj) for obj in found.objects):
-        shown.writability = shown.volumes = shown.maintenance = None
+        shown.writability = shown.logs = shown.maintenance = None
         return _suspended(suspension.running(found.pods)), _objects(found, now, zones)
     status = newest[1]
     is_applied = not status.startswith("pending") and status != "uninstalling"
@@ -167,10 +167,10 @@ def _observe(
     if health == Health(HEALTHY) and not missing and not has_pods:
         health = _health_without_workloads(is_applied)
     objects = _objects(found, now, zones)
-    shown.volumes = None if health.verdict == HEALTHY else shown.volumes or FullVolumes()
-    if shown.volumes:
-        health = shown.volumes.judge(health, found.pods)
-        objects |= {"full": shown.volumes.claims} if shown.volumes.claims else {}
+    shown.logs = None if health.verdict == HEALTHY else shown.logs or CrashLogs()
+    if shown.logs:
+        health = shown.logs.judge(health, found.pods)
+        objects |= {"full": shown.logs.claims} if shown.logs.claims else {}
     wanted = cache.services[service]
     if wanted.roles and status != "uninstalling":
         shown.writability = shown.writability or Writability(has_served=shown.verdict in (HEALTHY, DEGRADED))

@@ -16,7 +16,7 @@ from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.exec_protocol import STDOUT
 from anywhere.kubernetes.watch import ClusterStream
-from services.watcher.full_volumes import FullVolumes, LogQuestion, says_full
+from services.watcher.crash_logs import CrashLogs, LogQuestion, read_log
 from services.watcher.members import MemberState, Question
 from services.watcher.writability import StallQuestion, Writability
 
@@ -25,7 +25,7 @@ AT_ONCE = 8  # for each cluster
 COMMAND_SECONDS, LOG_SECONDS = 60.0, 10.0
 FIRST_WAIT, LONGEST_WAIT = 2.0, 30.0
 ATTEMPTS = 4  # then a question rests until the next change, unless a known leader is missing
-LOG_LINES, MOST_BYTES = 40, 65_536
+LOG_LINES, MOST_BYTES = 100, 65_536
 PASSES, PROBE_SECONDS = 5, 4.0  # a stall is over after so many quick probes in a row: one may miss the lost node
 
 
@@ -38,7 +38,7 @@ class Questions:
         self._tasks: dict[UUID, dict[Hashable, asyncio.Task[None]]] = {}
         self._slots = asyncio.Semaphore(AT_ONCE)
 
-    def put(self, service: UUID, namespace: str, writes: Writability | None, volumes: FullVolumes | None) -> None:
+    def put(self, service: UUID, namespace: str, writes: Writability | None, logs: CrashLogs | None) -> None:
         """Start the service's new questions, and drop those that no longer stand."""
         before, tasks = self._tasks.pop(service, {}), dict[Hashable, asyncio.Task[None]]()
         for members in writes.groups.values() if writes else ():
@@ -48,9 +48,9 @@ class Questions:
                 )
         if writes and (stall := writes.question):
             tasks[stall] = before.get(stall) or _start(self._await_writes(service, namespace, writes, stall))
-        for about in volumes.questions if volumes else ():
-            assert volumes is not None
-            tasks[about] = before.get(about) or _start(self._read_log(service, namespace, volumes, about))
+        for about in logs.questions if logs else ():
+            assert logs is not None
+            tasks[about] = before.get(about) or _start(self._read_log(service, namespace, logs, about))
         for dropped in before.keys() - tasks.keys():
             before[dropped].cancel()
         if tasks:
@@ -111,7 +111,7 @@ class Questions:
                 return output.decode(errors="replace").split()
         return None
 
-    async def _read_log(self, service: UUID, namespace: str, volumes: FullVolumes, question: LogQuestion) -> None:
+    async def _read_log(self, service: UUID, namespace: str, logs: CrashLogs, question: LogQuestion) -> None:
         path = kinds.path("Pod", namespace, question.pod, "log")
         query = {"container": question.container, "tailLines": str(LOG_LINES), "limitBytes": str(MOST_BYTES)}
         query |= {"previous": "true"} if question.is_previous else {}
@@ -121,9 +121,9 @@ class Questions:
                     log = b""
                     async for chunk in chunks:
                         log = (log + chunk)[-MOST_BYTES:]
-                is_full = says_full(log.decode(errors="replace"))
-                if is_full or attempt:  # the log of a container that has just ended may be missing for a moment
-                    volumes.answers[question.uid] = is_full
+                answer = read_log(log.decode(errors="replace"), question)
+                if answer.is_full or attempt:  # the log of a container that has just ended may be missing for a moment
+                    logs.answers[question.uid] = answer
                     self.on_answer(service)
                     return
             await asyncio.sleep(FIRST_WAIT * 2**attempt)

@@ -10,6 +10,7 @@ import pytest
 import yaml
 
 from anywhere.clusters.rules import access
+from anywhere.kubernetes.kinds import pod_template
 from catalog.models import Version
 from catalog.rules.schema import generated_secrets, secret_paths
 from catalog.rules.values import overlay, put
@@ -227,6 +228,20 @@ def test_an_unhealthy_pod_does_not_block_a_drain(chart: Chart) -> None:
         for item in [*sets, *several]:
             labels = item["spec"]["template"]["metadata"]["labels"]
             assert [b for b in budgets if b["selector"]["matchLabels"].items() <= labels.items()], item["metadata"]
+
+
+def test_no_budget_blocks_a_drain_for_ever(chart: Chart) -> None:
+    """The eviction API refuses a pod with two budgets, and `maxUnavailable` allows nothing once it selects a Job's."""
+    for example, objects in chart.rendered.items():
+        selectors = [item["spec"]["selector"] for item in of_kind(objects, "PodDisruptionBudget")]
+        assert all(selector.keys() == {"matchLabels"} for selector in selectors)
+        texts = [text for item in of_kind(objects, "ConfigMap") for text in item.get("data", {}).values()]
+        told = [yaml.safe_load(text) for text in texts if re.search("^kind: Pod$", text, re.MULTILINE)]
+        for item in [*objects, *told]:
+            if pod := item if item["kind"] == "Pod" else pod_template(item):
+                labels = pod.get("metadata", {}).get("labels", {})
+                budgets = sum(selector["matchLabels"].items() <= labels.items() for selector in selectors)
+                assert budgets <= (item["kind"] in WORKLOADS), (example, item["kind"], item.get("metadata"))
 
 
 def test_pods_of_a_stateful_set_are_named_by_a_headless_service_of_the_release(chart: Chart) -> None:

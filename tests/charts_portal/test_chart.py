@@ -185,6 +185,7 @@ def test_a_drain_takes_one_pod_at_a_time(helm: Path) -> None:
     budgets = [item for item in rendered(helm) if item["kind"] == "PodDisruptionBudget"]
     assert {item["metadata"]["name"].rsplit("-", 1)[1] for item in budgets} == PROCESSES
     assert all(item["spec"]["maxUnavailable"] == 1 for item in budgets)
+    assert all(item["spec"]["unhealthyPodEvictionPolicy"] == "AlwaysAllow" for item in budgets)
 
 
 def test_the_ingress_routes_the_public_host_to_the_reverse_proxy(helm: Path) -> None:

@@ -10,9 +10,9 @@ sizes:
 alerts:
   - name: RabbitMQServerMissing
     expression: max(rabbitmq_unreachable_cluster_peers_count{$pods}) > 0
-    for: 5m
+    for: 10m
     severity: critical
-    summary: A server of the cluster has been unreachable for five minutes.
+    summary: A server of the cluster has been unreachable for ten minutes.
     help: Queues work while most of their servers are up. Look at the pods that are not ready.
   - name: RabbitMQMemoryAlarm
     expression: max(rabbitmq_alarms_memory_used_watermark{$pods}) > 0
@@ -32,3 +32,9 @@ alerts:
     severity: warning
     summary: Messages are dropped, because no queue is bound for them.
     help: Compare the publishers' exchanges and routing keys with the bindings on the management page.
+  - name: RabbitMQDeliveryLimitReached
+    expression: sum(increase(rabbitmq_global_messages_dead_lettered_delivery_limit_total{$pods, dead_letter_strategy="disabled"}[10m])) > 0
+    for: 1m
+    severity: warning
+    summary: Messages were dropped, because their delivery failed too often.
+    help: Find the consumer that rejects them or crashes. To keep such messages, give the queue a dead letter exchange, or a delivery limit of -1.

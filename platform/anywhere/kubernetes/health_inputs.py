@@ -170,7 +170,8 @@ def _container_state(state: Any) -> Kept:
         if name in state:
             inner = pick(state[name], "reason", "exitCode", "finishedAt", "startedAt", "signal")
             if (state[name] or {}).get("message"):
-                inner["message"] = _cut_message(state[name]["message"])
+                message = state[name]["message"]  # of a container that has ended, often the end of its log
+                inner["message"] = _cut_message(message) if name == "waiting" else message[-MAX_MESSAGE:]
             kept[name] = inner
     return kept
 

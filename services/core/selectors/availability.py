@@ -23,7 +23,8 @@ def availability(service: Service, now: datetime) -> Availability:
     before = rows.filter(at__lt=start, kind__in=KINDS).order_by("-at").values("at")[:1]
     recent = rows.filter(at__gte=Coalesce(Subquery(before), start)).order_by("at", "created_at")
     health = (service.health_since, service.verdict)
-    return of_sightings(list(recent.values_list(*COLUMNS)), health, start, observed_until(service, now) or start)
+    end = observed_until(service, now) or start
+    return of_sightings(list(recent.values_list(*COLUMNS)), health, start, end, is_new=service.created_at >= start)
 
 
 def observed_until(service: Service, now: datetime) -> datetime | None:
@@ -33,15 +34,18 @@ def observed_until(service: Service, now: datetime) -> datetime | None:
 
 
 def of_sightings(
-    rows: Sequence[SightingRow], health: tuple[datetime | None, str], start: datetime, end: datetime
+    rows: Sequence[SightingRow], health: tuple[datetime | None, str], start: datetime, end: datetime, *, is_new: bool
 ) -> Availability:
-    """Return the availability from the COLUMNS of a service's sightings, oldest first; `health` is (since, verdict)."""
+    """Return the availability from the COLUMNS of a service's sightings, oldest first; `health` is (since, verdict).
+
+    `is_new`: the service was created within the period, so no earlier sighting is missing.
+    """
     changes = [(at, state) for kind, at, state, _ in rows if kind != PAUSE]
     pauses = [(at, at + timedelta(seconds=seconds)) for kind, at, _, seconds in rows if kind == PAUSE]
     since, verdict = health
     if not changes and since:  # an earlier version of the portal deleted the sighting of a lasting state
         changes = [(since, verdict)]
-    return measure(changes, start, end, pauses)
+    return measure(changes, start, end, pauses, is_new=is_new)
 
 
 def counts_for_statement(now: datetime) -> Q:

@@ -63,6 +63,12 @@ def test_a_change_is_made_on_top_of_another_one_unless_both_change_the_same(aw: 
     assert "settings.maxConnections: 77 → 81" in refused.value.detail
 
 
+def test_a_new_image_is_pulled_before_the_only_server_stops(aw: CommandLine):
+    changed = aw.json("services", "change", "db", "--set", "image.registry=mirror.example.org", "--wait")
+    assert [step["state"] for step in changed["steps"] if step["name"] == "pull"] == ["done"]
+    assert "could not be pulled" not in aw.run("operations", "show", changed["id"])
+
+
 def running(aw: CommandLine) -> set[str]:
     return {one["id"] for one in aw.json("operations", "list", "--service", "db", "--state", "running")}
 

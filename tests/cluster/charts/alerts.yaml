@@ -50,7 +50,7 @@ rabbitmq:
       kubelet_volume_stats_available_bytes{persistentvolumeclaim="data-$release-0"}: [16, 14]
       kubelet_volume_stats_capacity_bytes{persistentvolumeclaim="data-$release-0"}: 100
   RabbitMQServerMissing:
-    after: 5
+    after: 10
     series:
       rabbitmq_unreachable_cluster_peers_count{pod="$release-0"}: [0, 1]
   RabbitMQMemoryAlarm:
@@ -67,6 +67,11 @@ rabbitmq:
     after: 11
     series:
       rabbitmq_global_messages_unroutable_dropped_total{pod="$release-0", protocol="amqp091"}: [7, 7+1]
+  RabbitMQDeliveryLimitReached:
+    after: 2
+    series:
+      rabbitmq_global_messages_dead_lettered_delivery_limit_total{pod="$release-0", dead_letter_strategy="disabled"}: [7, 7+1]
+      rabbitmq_global_messages_dead_lettered_delivery_limit_total{pod="$release-0", dead_letter_strategy="at_most_once"}: 7+1
 
 jupyter:
   JupyterDown:

@@ -73,7 +73,7 @@ class Scene:
         counts |= {"currentRevision": "a", "updateRevision": "a" if updated is None else "b"}
         for name in self.workloads:
             volumes = [{"persistentVolumeClaim": {"claimName": f"data-{name}-{number}"}}]
-            spec = {"nodeName": f"node{number}", "volumes": volumes}
+            spec = {"nodeName": f"node{number}", "volumes": volumes if more.get("has_volume", True) else []}
             put(
                 self.cache,
                 raw("Pod", f"{name}-{number}", ("StatefulSet", name), metadata=meta, spec=spec, status=status),
@@ -186,6 +186,7 @@ def leave_unscheduled(scene: Scene, number: int, message: str) -> None:
     scene.pod(number, ready=False, conditions=[unscheduled], meta={"creationTimestamp": scene.now.isoformat()})
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("message", [CORDONED, REPLACED, NO_ROOM])
 def test_nodes_that_are_drained_in_turn_are_in_maintenance(message):
     scene = postgresql()
@@ -351,7 +352,7 @@ def ask(scene: Scene, pods: Pods, monkeypatch: pytest.MonkeyPatch) -> None:
     async def run() -> None:
         asking = questions.Questions(pods, lambda service: scene.wait(1))
         for _ in range(50):
-            asking.put(scene.id, "shop", scene.shown.writability, scene.shown.volumes)
+            asking.put(scene.id, "shop", scene.shown.writability, scene.shown.logs)
             await asyncio.sleep(0)
         asking.keep_only({})
 
@@ -418,6 +419,33 @@ def test_a_crash_is_put_down_to_the_volume_if_its_log_says_so(monkeypatch, log, 
     assert scene.objects.get("full") == (["data-db-0"] if code == "storage.full" else None)
     scene.pod(0)
     assert scene.wait(1)[0] == "healthy" and "full" not in scene.objects
+
+
+CAUSE = "Caused by: java.io.EOFException: bootstrap.checkpoint is empty"
+FRAMES = "\tat kafka.Kafka.main(Kafka.scala:97)\n" * 60
+TRACE = f"INFO starting\nERROR Exiting Kafka\n{CAUSE}\n{FRAMES}INFO shut down\n"
+
+
+@pytest.mark.parametrize(
+    ("log", "message", "said"),
+    [
+        (TRACE, "", f": {CAUSE}."),
+        (TRACE, TRACE[-2048:], f": {CAUSE}."),
+        (TRACE, "the volume is of another cluster", ": the volume is of another cluster."),
+        ("starting\nno such user\n\n", "", ": no such user."),
+        (f"FATAL {'x' * 265} a-secret-across-the-cut", "", f": FATAL {'x' * 265} …"),
+        ("unable to retrieve container logs for containerd://1", "", "."),
+    ],
+    ids=["no message", "end of the log", "own message", "no error", "long line", "log removed"],
+)
+@pytest.mark.parametrize("has_volume", [True, False])
+def test_a_crash_is_explained_by_its_log(monkeypatch, log, message, said, has_volume):
+    scene = Scene(declared("postgresql", "small"), size=1)
+    crashed = {**CRASHED, "lastState": {"terminated": {"exitCode": 1, "message": message}}}
+    scene.pod(0, ready=False, containers=[{"name": "server", "restartCount": 3, **crashed}], has_volume=has_volume)
+    scene.wait(1)
+    ask(scene, Pods({}, log.encode()), monkeypatch)
+    assert scene.wait(1) == ("failed", "container.exited") and scene.shown.reason == f"Container server exited 1{said}"
 
 
 @pytest.mark.django_db

@@ -131,8 +131,8 @@ def _suspend(seen: LiveObjects, now: datetime, seconds_left: float, pauses: Sequ
 
 
 def _with_exception(why: Cause, log_tail: Sequence[str]) -> Cause:
-    """Return the cause with the log's error in place of the kubelet's words on its back-off."""
-    if not (log_tail and why.code == "container.exited" and why.message.startswith("back-off ")):
+    """Return the cause with the log's error where the kubelet says nothing, or only that it backs off."""
+    if not (log_tail and why.code == "container.exited" and (not why.message or why.message.startswith("back-off "))):
         return why
     return replace(why, detail=f"Its log says: {last_exception(log_tail) or log_tail[-1]}")
 

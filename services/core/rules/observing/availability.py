@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from itertools import groupby, pairwise
+from itertools import dropwhile, groupby, pairwise
 
 DAYS = 30
 UPTIME = "uptime"  # the kind of the sightings that only availability reads
@@ -39,13 +39,21 @@ class Availability:
 
 
 def measure(
-    changes: Sequence[tuple[datetime, str]], start: datetime, end: datetime, pauses: Sequence[Span] = ()
+    changes: Sequence[tuple[datetime, str]],
+    start: datetime,
+    end: datetime,
+    pauses: Sequence[Span] = (),
+    *,
+    is_new: bool = False,
 ) -> Availability:
     """Return the availability between two times; `changes` are (time, state), oldest first.
 
     Waiting for the first pod after an install, a suspension or an undone uninstall is not downtime. An outage lasts
-    until the service is seen up again.
+    until the service is seen up again. With `is_new` the changes begin with the install, and nothing counts until the
+    service is first healthy: parts of it come up, and may fail, before it has ever served.
     """
+    if is_new:
+        changes = list(dropwhile(lambda change: change[1] != "healthy", changes))
     periods = groupby(_counted(changes, start, end, disjoint(pauses)), key=lambda period: period[0])
     runs = [(is_down, sum(length.total_seconds() for _, length in group)) for is_down, group in periods]
     outages = [seconds for is_down, seconds in runs if is_down]

@@ -24,6 +24,7 @@ NOT_PROBED_EXIT_CODES = (77, 126, 127)  # the command declines; a shell cannot r
 WARNING_EXIT_CODE = 75  # the server works, but its use keeps a client out: it is full, say
 PLUGIN_POLICIES = ("CiliumClusterwideNetworkPolicy", "GlobalNetworkPolicy")  # the second is Calico's
 MIN_RECHECK, MAX_RECHECK = timedelta(seconds=10), timedelta(minutes=2)
+QUOTED = 280  # characters of a log's line
 _EXCEPTION = re.compile(r"(Error|Exception)\b|^panic:|\b(ERROR|FATAL|CRITICAL)\b|\[error\]|Invalid HTTP_HOST")
 _END_OF_TRACE = re.compile(r"\s{1,9}(at|from|\.\.\.) |\S{1,300}:\d{1,6}:in |\(See full trace|Node\.js v")
 _NAMED_EXCEPTION = re.compile(r"^(Caused by: )?[\w.$]*(Error|Exception|DisallowedHost)\b.*: ")
@@ -99,7 +100,18 @@ def http_problem(path: str, status: int, body: str, exception: str) -> str:
 def last_exception(lines: Sequence[str]) -> str:
     """Return the last line of a log that names an exception, else the last that reports an error, else ""."""
     found = (line for pattern in (_NAMED_EXCEPTION, _EXCEPTION) for line in reversed(lines) if pattern.search(line))
-    return next(found, "").strip()[:280]
+    return _cut(next(found, ""))
+
+
+def last_line(lines: Sequence[str]) -> str:
+    """Return the last line of a log, short enough to quote."""
+    return _cut(lines[-1])
+
+
+def _cut(line: str) -> str:
+    """Return the start of a line, cut between words: a part of a secret would not be recognized."""
+    line = line.strip()
+    return line if len(line) <= QUOTED else f"{line[:QUOTED].rpartition(' ')[0]} …"
 
 
 def last_words(lines: Sequence[str]) -> str:
