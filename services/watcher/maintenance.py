@@ -6,6 +6,7 @@ the scheduler's message about the cordoned node. The eviction is remembered, sin
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
@@ -52,7 +53,7 @@ class Maintenance:
             return Health(PROGRESSING, MAINTENANCE, f"{text}: {name_of(waiting)} waits while the other pods serve.")
         return replace(health, reason=f"{text}. {health.reason}")
 
-    def _explains(self, cause: Cause, pods: dict[str, Raw]) -> bool:
+    def _explains(self, cause: Cause, pods: Mapping[str, Raw]) -> bool:
         if cause.kind != "Pod" or cause.name not in pods:
             return False
         if controller_of(pods[cause.name]) in self.nodes:
