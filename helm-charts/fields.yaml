@@ -641,6 +641,10 @@ global:
       type: boolean
       title: Platform-assigned user IDs
       description: As on OpenShift. The pods request no specific user or group ID.
+    seLinux:
+      type: boolean
+      title: Common SELinux level
+      description: For nodes that enforce SELinux. The pods of the namespace get one level, so that a backup can share their volumes.
 
 sidecar:
   type: object

@@ -1752,6 +1752,43 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/catalog/downloads/:
+    get:
+      operationId: catalog_downloads
+      description: Return the images, Python packages and jars that the newest versions
+        of packages fetch.
+      parameters:
+      - in: query
+        name: cluster
+        schema:
+          type: string
+          format: uuid
+        description: The cluster whose image mirror is the `target`.
+      - in: query
+        name: package
+        schema:
+          type: array
+          items:
+            type: string
+        description: By default all bundled packages.
+      tags:
+      - clusters
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Downloads'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/catalog/packages/:
     get:
       operationId: packages_list
@@ -3096,8 +3133,8 @@ paths:
           description: A refusal, with a stable code.
     patch:
       operationId: clusters_rename
-      description: Rename the cluster, or set the URL of its log store or the domain
-        of its apps.
+      description: Rename the cluster, or set its log store, its domains or its mirrors.
+        Existing services do not change.
       parameters:
       - in: header
         name: If-Match
@@ -20796,6 +20833,10 @@ components:
           minimum: 1
           description: How long each hook of the chart may run, for this service from
             now on.
+        use_cluster_settings:
+          type: boolean
+          description: Take the cluster's current mirrors and SELinux setting. Pods
+            may restart.
       additionalProperties: false
     ChangeTeamRequest:
       type: object
@@ -21365,6 +21406,18 @@ components:
         app_issuer:
           type: string
           description: The ClusterIssuer of their certificates.
+        dns_domain:
+          type: string
+          description: Overrides the DNS domain of the inventory.
+        image_mirror:
+          type: string
+          description: The registry from which new services pull.
+        pypi_mirror:
+          type: string
+          description: What new services use in place of PyPI.
+        maven_mirror:
+          type: string
+          description: The same for Maven Central.
         inventory:
           allOf:
           - $ref: '#/components/schemas/Inventory'
@@ -21391,16 +21444,20 @@ components:
       - app_issuer
       - created_at
       - credential
+      - dns_domain
       - id
+      - image_mirror
       - insecure_tls
       - inventory
       - is_guest
       - is_practice
       - log_link
+      - maven_mirror
       - name
       - needs_approval
       - operation
       - organization
+      - pypi_mirror
       - reachability
       - server_host
       - services_count
@@ -23039,6 +23096,55 @@ components:
       required:
       - host
       additionalProperties: false
+    Download:
+      type: object
+      description: Something that nodes or pods fetch.
+      properties:
+        kind:
+          $ref: '#/components/schemas/DownloadKindEnum'
+        source:
+          type: string
+          description: An image, a requirement, a path in a Maven repository, or a
+            URL.
+        target:
+          type: string
+          description: The name of an image in the cluster's mirror.
+        sha256:
+          type: array
+          items:
+            type: string
+          description: Of each file that is accepted.
+        note:
+          type: string
+        used_by:
+          type: array
+          items:
+            type: string
+          description: Packages, `backups` or `builds`.
+      required:
+      - kind
+      - note
+      - sha256
+      - source
+      - target
+      - used_by
+    DownloadKindEnum:
+      enum:
+      - image
+      - pypi
+      - maven
+      - other
+      type: string
+    Downloads:
+      type: object
+      description: All that some packages fetch.
+      properties:
+        results:
+          type: array
+          items:
+            $ref: '#/components/schemas/Download'
+      required:
+      - results
     Drill:
       type: object
       description: 'The last drill of each volume, as one: as old as the oldest, and
@@ -24584,6 +24690,21 @@ components:
           type: string
         platform:
           type: string
+        dns_domain:
+          type: string
+          default: ''
+          description: Empty if the cluster does not tell.
+        ip_family:
+          type: string
+          default: ''
+          description: 'Of Services: IPv4, IPv6, or empty.'
+        openshift:
+          type: boolean
+          default: false
+        selinux:
+          type: boolean
+          default: false
+          description: The system of a node comes with SELinux.
         nodes:
           type: array
           items:
@@ -28700,6 +28821,10 @@ components:
           minimum: 1
           description: How long each hook of the chart may run, for this service from
             now on.
+        use_cluster_settings:
+          type: boolean
+          description: Take the cluster's current mirrors and SELinux setting. Pods
+            may restart.
         domain:
           allOf:
           - $ref: '#/components/schemas/DomainRequest'
@@ -28862,6 +28987,10 @@ components:
           minimum: 1
           description: How long each hook of the chart may run, for this service from
             now on.
+        use_cluster_settings:
+          type: boolean
+          description: Take the cluster's current mirrors and SELinux setting. Pods
+            may restart.
         domain:
           allOf:
           - $ref: '#/components/schemas/DomainRequest'
@@ -31369,8 +31498,7 @@ components:
       additionalProperties: false
     RenameRequest:
       type: object
-      description: A cluster's new name, the URL template of its log store, or the
-        domain of its apps; an empty text removes one.
+      description: A cluster's new name or settings; an empty text removes a setting.
       properties:
         name:
           type: string
@@ -31390,6 +31518,34 @@ components:
           - type: string
             maxLength: 253
             pattern: ^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(\.[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)*$
+          - type: string
+            maxLength: 0
+        dns_domain:
+          oneOf:
+          - type: string
+            maxLength: 180
+            pattern: ^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(\.[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)*$
+          - type: string
+            maxLength: 0
+        image_mirror:
+          oneOf:
+          - type: string
+            maxLength: 253
+            pattern: ^[a-z0-9][a-z0-9.-]*(:[0-9]{1,5})?(/[a-z0-9][a-z0-9._-]*)*/?$
+          - type: string
+            maxLength: 0
+        pypi_mirror:
+          oneOf:
+          - type: string
+            maxLength: 300
+            pattern: ^https?://[A-Za-z0-9][A-Za-z0-9.:_~/-]*$
+          - type: string
+            maxLength: 0
+        maven_mirror:
+          oneOf:
+          - type: string
+            maxLength: 300
+            pattern: ^https?://[A-Za-z0-9][A-Za-z0-9.:_~/-]*$
           - type: string
             maxLength: 0
       minProperties: 1
@@ -36172,6 +36328,13 @@ components:
           additionalProperties: {}
         merged_yaml:
           type: string
+        cluster_values:
+          type: object
+          additionalProperties: {}
+          description: What it has taken from its cluster; `values` override these.
+        has_outdated_cluster_settings:
+          type: boolean
+          description: '`use_cluster_settings` would change it.'
         defaults:
           type: object
           additionalProperties: {}
@@ -36187,7 +36350,9 @@ components:
           items:
             $ref: '#/components/schemas/VolumeSize'
       required:
+      - cluster_values
       - defaults
+      - has_outdated_cluster_settings
       - merged_yaml
       - plan
       - schema
@@ -36289,13 +36454,13 @@ components:
         image_registry:
           type: string
           minLength: 1
-          description: A mirror from which all images are pulled.
+          description: In place of the cluster's image mirror.
           maxLength: 253
           pattern: ^[\w.:/-]+$
         pypi_mirror:
           type: string
           minLength: 1
-          description: For pods that fetch from PyPI.
+          description: In place of the cluster's PyPI mirror.
           maxLength: 300
           pattern: ^https?://[\w.:/-]+$
         maven_mirror:

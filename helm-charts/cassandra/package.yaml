@@ -13,6 +13,17 @@ maintainer: Anywhere
 unmanaged:
   comparedRestore: The files are compared by size and checksum. A drill counts the rows, for which a snapshot has no exact figure.
   growth: A server cannot change its rack, so the plan with zones has to be chosen at the install.
+requires:
+  kubernetes: ">=1.29.0-0"
+  storage: true
+  downloads:
+    - when: [{path: metrics.enabled, equals: true}, {path: metrics.image.repository, equals: ""}]
+      path: metrics.download.repository
+      text: Each start fetches the JMX exporter. Without it there are no metrics.
+      lists: [charts/common/files/jmx-exporter.txt]
+  unsupported:
+    - cluster: ipv6
+      text: Its servers find each other by IPv4 addresses, and listen only on IPv4.
 profile: server
 server: {holds: tables}
 plans:

@@ -14,7 +14,12 @@ plans:
   - {name: small, title: Small, summary: "A tenth of a core, 1 GiB of memory, 5 GiB of disk. For trying things out.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "One core, 4 GiB of memory, 20 GiB of disk. For daily work.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "4 cores, 32 GiB of memory, 200 GiB of disk. For large data in memory.", values: plans/large.yaml}
-requires: {kubernetes: ">=1.29.0-0", storage: true}
+requires:
+  kubernetes: ">=1.29.0-0"
+  storage: true
+  unsupported:
+    - cluster: ipv6
+      text: Its server listens only on IPv4.
 creates:
   - 1 StatefulSet with one pod
   - 1 volume with the home folder, which is kept when the service is uninstalled

@@ -27,9 +27,15 @@ requires:
     - when: [{path: backup.records, equals: true}, {path: backup.image, equals: ""}]
       path: backup.index
       text: Each backup and each restore fetches Kafka's Python client, and fails without it.
+      lists: [backup/records.py]
     - when: {path: standby.follow, equals: true}
       path: backup.index
       text: The mirror fetches Kafka's Python client at each start, and is not compared with its source without it.
+      lists: [backup/records.py]
+    - when: [{path: metrics.enabled, equals: true}, {path: metrics.image.repository, equals: ""}]
+      path: metrics.download.repository
+      text: Each start fetches the JMX exporter. Without it there are no metrics.
+      lists: [charts/common/files/jmx-exporter.txt]
 creates:
   - 1 StatefulSet of brokers, and one of controllers if they are dedicated
   - 1 volume per pod, which is kept when the service is uninstalled

@@ -13,7 +13,12 @@ plans:
   - {name: small, title: Small, summary: "About one core and 1.5 GiB of memory. For trying out a model of up to a billion parameters.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "4 cores and 8 GiB of memory. For a quantized model of up to eight billion parameters.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "Two replicas with 8 cores and 16 GiB each. Survives the loss of one.", values: plans/large.yaml}
-requires: {kubernetes: ">=1.29.0-0", storage: true}
+requires:
+  kubernetes: ">=1.29.0-0"
+  storage: true
+  unsupported:
+    - cluster: ipv6
+      text: Its proxy listens only on IPv4.
 creates:
   - 1 StatefulSet, and a volume with the model for each replica, which is kept when the service is uninstalled
   - 2 Services, one for clients and a headless one

@@ -15,6 +15,14 @@ unmanaged:
   rotation: The superuser's password is changed by hand.
   comparedRestore: Rows are not compared while scheduled events are on.
   backups: Users that were created by SQL are left out.
+requires:
+  kubernetes: ">=1.29.0-0"
+  storage: true
+  unsupported:
+    - cluster: ipv6
+      when: {path: replicas, above: 1}
+      text: Its servers replicate only over IPv4.
+      fix: Choose a plan with one server.
 profile: server
 server:
   verbs: [probe, role, declare, export, import, count, write, read]

@@ -15,7 +15,16 @@ plans:
   - {name: small, title: Small, summary: "One replica of each version, a tenth of a core and 512 MiB of memory each. For trying things out.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "Two replicas of each version with 1 GiB of memory, two routers. Survives the loss of one.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "Autoscales from two to ten replicas per version, four cores and 8 GiB each.", values: plans/large.yaml}
-requires: {kubernetes: ">=1.29.0-0"}
+requires:
+  kubernetes: ">=1.29.0-0"
+  images: ["docker.io/library/python:3.13"]
+  downloads:
+    - path: pip.index
+      text: An MLflow model without an image fetches KServe, its own requirements and their dependencies at each start.
+      lists: [files/install.sh]
+  unsupported:
+    - cluster: ipv6
+      text: Its router listens only on IPv4.
 creates:
   - 1 Deployment with the router, and 1 for each version of the model
   - 1 Service for clients, and 2 for each version

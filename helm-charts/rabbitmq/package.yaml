@@ -15,6 +15,14 @@ unmanaged:
   rebuild: Not built yet. The portal does not replace the volume of a server.
   backups: They hold the definitions, and no messages.
   failover: That holds for quorum queues and streams.
+requires:
+  kubernetes: ">=1.29.0-0"
+  storage: true
+  unsupported:
+    - cluster: ipv6
+      when: {path: replicas, above: 1}
+      text: Its servers reach each other only over IPv4.
+      fix: Choose a plan with one server.
 profile: server
 server:
   shell: python3

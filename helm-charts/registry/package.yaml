@@ -12,7 +12,18 @@ plans:
   - {name: small, title: Small, summary: "10 GiB of disk. For a few apps.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "100 GiB of disk, with metrics. For a team.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "500 GiB of disk, with metrics. For notebooks and models.", values: plans/large.yaml}
-requires: {kubernetes: ">=1.29.0-0", storage: true}
+requires:
+  kubernetes: ">=1.29.0-0"
+  storage: true
+  unsupported:
+    - cluster: ipv6
+      when: {path: ingress.enabled, equals: false}
+      text: Nodes cannot pull from its node port on 127.0.0.1.
+      fix: Give it a domain with a certificate that the nodes trust.
+    - cluster: openshift
+      when: {path: ingress.enabled, equals: false}
+      text: CRI-O does not pull from its node port, which has no TLS.
+      fix: Give it a domain with a certificate that the nodes trust.
 creates:
   - 1 StatefulSet with one pod
   - 1 volume with the images, which is kept when the service is uninstalled

@@ -13,7 +13,13 @@ plans:
   - {name: small, title: Small, summary: "One executor with one core and 1 GiB of memory, and 1 GiB for the driver.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "Three executors, each with two cores and 6 GiB of memory.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "Ten executors, each with eight cores and 32 GiB of memory.", values: plans/large.yaml}
-requires: {kubernetes: ">=1.29.0-0"}
+requires:
+  kubernetes: ">=1.29.0-0"
+  downloads:
+    - when: {path: connectors.source, equals: download}
+      path: connectors.repository
+      text: With bindings, each start fetches their connectors, and fails without them.
+      lists: [charts/common/files/spark/connectors-4.1.txt, charts/common/files/spark/connectors-4.0.txt]
 creates:
   - 1 CronJob, which is suspended while there is no schedule
   - 1 Job for each run, whose pod is the driver and creates the executor pods

@@ -14,7 +14,14 @@ plans:
   - {name: small, title: Small, summary: "One worker with two cores and 1.5 GiB of memory, and 1.5 GiB for the rest. For development.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "Three workers, each with two cores and 6 GiB of memory. Survives the loss of one.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "Autoscales from three to ten workers, each with eight cores and 32 GiB of memory.", values: plans/large.yaml}
-requires: {kubernetes: ">=1.29.0-0", storage: true}
+requires:
+  kubernetes: ">=1.29.0-0"
+  storage: true
+  downloads:
+    - when: {path: connectors.source, equals: download}
+      path: connectors.repository
+      text: With bindings, each start fetches their connectors, and fails without them.
+      lists: [charts/common/files/spark/connectors-4.1.txt, charts/common/files/spark/connectors-4.0.txt]
 creates:
   - 1 StatefulSet with the master and its volume, which is kept when the service is uninstalled
   - 2 Deployments, one with the workers and one with Spark Connect, and 1 more with the history server if enabled

@@ -13,7 +13,11 @@ plans:
   - {name: small, title: Small, summary: "A tenth of a core, 512 MiB of memory, 60 database connections. For a daily average of 20 requests a second.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "Half a core, 1 GiB of memory, 60 database connections. For a daily average of 40 requests a second.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "Four cores, 4 GiB of memory, 84 database connections. For a daily average of 180 requests a second.", values: plans/large.yaml}
-requires: {kubernetes: ">=1.29.0-0"}
+requires:
+  kubernetes: ">=1.29.0-0"
+  unsupported:
+    - cluster: ipv6
+      text: Its server listens only on IPv4.
 creates:
   - 1 Deployment with one server, and 1 Service
   - 2 databases in the bound PostgreSQL, which an uninstall leaves

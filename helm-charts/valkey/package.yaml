@@ -16,6 +16,14 @@ unmanaged:
   growth: Cluster distributes the keys differently, so it has to be chosen at the install.
   upkeep: Not needed. The server expires keys and rewrites its files by itself.
   rotation: The servers' internal passwords stay.
+requires:
+  kubernetes: ">=1.29.0-0"
+  storage: true
+  unsupported:
+    - cluster: ipv6
+      when: [{path: replicas, above: 2}, {path: cluster.enabled, equals: false}]
+      text: The proxy in front of its servers listens only on IPv4.
+      fix: Choose a plan with one server.
 profile: server
 server: {type: redis, holds: keys}
 plans:

@@ -12,7 +12,18 @@ plans:
   - {name: small, title: Small, summary: "One pod with a tenth of a core and 512 MiB of memory.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "Two pods with half a core and 1 GiB of memory each, and request metrics.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "3 to 10 pods by load, with one core and 2 GiB of memory each, and request metrics.", values: plans/large.yaml}
-requires: {kubernetes: ">=1.29.0-0", storage: false}
+requires:
+  kubernetes: ">=1.29.0-0"
+  storage: false
+  unsupported:
+    - cluster: ipv6
+      when: {path: sleep.enabled, equals: true}
+      text: The router that wakes it listens only on IPv4.
+      fix: Turn sleep.enabled off.
+    - cluster: ipv6
+      when: {path: metrics.enabled, equals: true}
+      text: The router that counts its requests listens only on IPv4.
+      fix: Turn metrics.enabled off.
 creates:
   - 1 Deployment for the web process and 1 for each worker, each with a PodDisruptionBudget and a NetworkPolicy
   - 1 CronJob for each scheduled command, and 1 Job while the release command runs

@@ -11,6 +11,7 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Q
 
+from anywhere.clusters.selectors import facts_of
 from anywhere.lib.errors import ConflictFault
 from anywhere.lib.inheritance import Occasion
 from anywhere.operations import actions as operations
@@ -74,7 +75,7 @@ def _request_install(
     scratch = Service(
         organization=source.organization, cluster=source.cluster, package=source.package, version=choice.version,
         name=name, namespace=namespace, plan=choice.plan, values=choice.values,
-        state=ServiceState.SCRATCH, hook_seconds=source.hook_seconds,
+        state=ServiceState.SCRATCH, hook_seconds=source.hook_seconds, cluster_facts=facts_of(source.cluster),
     )  # fmt: skip
     scratch.secrets = choice.secrets
     scratch.save(force_insert=True)

@@ -12,7 +12,6 @@ from uuid import UUID
 from django.db.models import Max, Q, QuerySet
 
 from anywhere.clusters.models import Cluster
-from anywhere.kubernetes.objects import text_at
 from anywhere.operations.models import Operation, State
 from catalog.models import Version
 from catalog.rules.values import find
@@ -28,6 +27,7 @@ from services.backups.models import (
 from services.backups.rules import archives, hooks, jobs, logins
 from services.builds.selectors import network_variables
 from services.core.models import Service, ServiceState
+from services.core.rules.values.cluster_layer import image_mirror
 from services.core.rules.values.conditions import in_force
 from services.core.selectors import effective_values, service_details
 from services.policies.rules import cron
@@ -102,13 +102,13 @@ def environment(repository: VolumeRepository) -> dict[str, str]:
         **logins.variables(storage.keys, archives.signing_region(storage.endpoint, storage.region)),
         "AWS_DEFAULT_REGION": storage.region,
         "MAY_CREATE": "" if repository.backups.exists() else "yes",
-        **network_variables(repository.service.organization_id),
+        **network_variables(repository.service.organization_id, repository.service.cluster_facts),
     }
 
 
 def mirror_of(service: Service) -> str:
     """Return the registry from which the service pulls its images; "" for the public ones."""
-    return text_at(effective_values.merged_values(service), "global", "imageRegistry")
+    return image_mirror(service.cluster_facts, effective_values.merged_values(service), service.values)
 
 
 def as_applied(service: Service) -> Service:
@@ -118,6 +118,7 @@ def as_applied(service: Service) -> Service:
     applied = copy(service)
     for last in service.revisions.select_related("version").order_by("-number")[:1]:
         applied.version, applied.plan, applied.values = last.version, last.plan, last.values
+        applied.cluster_facts = last.cluster_facts
     return applied
 
 

@@ -13,6 +13,7 @@ from catalog.rules.values import find, insert_secrets
 from services.builds.models import Build, BuildSettings, PushTrigger
 from services.builds.rules import network, recipes
 from services.core.models import Service, ServiceState
+from services.core.rules.values.cluster_layer import ClusterFacts
 from services.core.selectors import effective_values
 
 
@@ -22,10 +23,11 @@ def settings_of(organization: UUID) -> BuildSettings:
     return stored or BuildSettings(organization_id=organization)
 
 
-def network_variables(organization: UUID) -> dict[str, str]:
+def network_variables(organization: UUID, facts: ClusterFacts) -> dict[str, str]:
     """Return the proxy's variables and CA_CERTIFICATES, for a Job other than a build."""
     own = settings_of(organization)
-    return network.proxy_variables(own.proxy or "", own.no_proxy) | ({"CA_CERTIFICATES": own.ca} if own.ca else {})
+    proxy = network.proxy_variables(own.proxy or "", own.no_proxy, network.own_domain(facts))
+    return proxy | ({"CA_CERTIFICATES": own.ca} if own.ca else {})
 
 
 def trigger_of(service: Service) -> PushTrigger:

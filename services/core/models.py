@@ -141,6 +141,8 @@ class Service(Row):
     staged = models.ForeignKey(Version, null=True, blank=True, on_delete=models.SET_NULL, related_name="+")
     plan = models.CharField(max_length=40, blank=True)
     values = models.JSONField(default=dict)  # the user's overrides of the chart and plan, without secrets
+    # What it took from its cluster, so that no later setting there changes it: see rules/values/cluster_layer.py.
+    cluster_facts = models.JSONField(default=dict, db_default=Value({}, models.JSONField()), blank=True)
     secrets_blob = SealedField()  # {"auth.password": "…"}: given or generated
     scaled = models.JSONField(null=True, blank=True, default=list)  # the paths in `values` that Scale has set
     labels = models.JSONField(default=dict, db_default=Value({}, models.JSONField()), blank=True)
@@ -272,6 +274,7 @@ class Revision(Row):
     version = models.ForeignKey(Version, on_delete=models.PROTECT, related_name="+")
     plan = models.CharField(max_length=40, blank=True)
     values = models.JSONField(default=dict)
+    cluster_facts = models.JSONField(default=dict, db_default=Value({}, models.JSONField()), blank=True)
     secrets_blob = SealedField()
     scaled = models.JSONField(null=True, blank=True, default=list)
     status = models.CharField(max_length=12, default="current")  # current | superseded | failed

@@ -97,6 +97,7 @@ def _release(service: Service, revision: Revision, secrets: dict[str, str]) -> D
         plan=revision.plan,
         values=revision.values,
         secrets=secrets,
+        facts=revision.cluster_facts,
     )
 
 

@@ -11,7 +11,7 @@ from services.backups.selectors import archive_format
 from services.core.actions.service_choices import Choice
 from services.core.models import Service
 from services.core.rules.values import logins
-from services.core.selectors.effective_values import declared_mirror, merged, merged_values
+from services.core.selectors.effective_values import declared_mirror, merged_values
 from services.standbys import selectors
 
 CODE, MIRROR_CODE = "standby.archive_format", "standby.mirror"
@@ -35,7 +35,7 @@ def mirror_refusals(service: Service, choice: Choice) -> Iterator[GuardRefusal]:
     """Yield a refusal for each change of a source that would lock out a mirror, or clients after the takeover."""
     if not declared_mirror(service):
         return
-    before, after = merged_values(service), merged(choice.version, choice.plan, choice.values)
+    before, after = merged_values(service), choice.merged_for(service)
     for row in selectors.involving(service).filter(selectors.FOLLOWS, source=service):
         name = row.service.name
         for path in find(choice.version.definition, "standby.mirror.fixed") or ():

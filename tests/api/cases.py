@@ -175,6 +175,7 @@ CASES: dict[tuple[str, str], str] = {
     ("channels/<uuid:channel>/", "delete"): OWN,
     ("channels/<uuid:channel>/test/", "post"): OWN,
     # catalogue
+    ("catalog/downloads/", "get"): SIGNED_IN,
     ("catalog/packages/", "get"): SIGNED_IN,
     ("catalog/packages/<slug:package>/", "get"): SIGNED_IN,
     ("catalog/public/", "get"): SIGNED_IN,  # until an administrator makes the catalogue public

@@ -5,7 +5,8 @@ from collections.abc import Callable
 
 import pytest
 
-from anywhere.kubernetes.objects import secret_entries
+from anywhere.kubernetes.objects import secret_entries, text_at
+from services.backups.rules import jobs
 from tests.charts.chart import Chart, of_kind, pod_specs
 
 pytestmark = pytest.mark.ci
@@ -68,3 +69,17 @@ def test_disk_is_requested_only_when_it_is_set(
             "resources"
         ]
         assert [size[side].get("ephemeral-storage", "") for side in ("requests", "limits")] == [disk, disk]
+
+
+def test_with_selinux_the_pods_of_a_namespace_have_one_level_that_backups_take(
+    packed: Callable[[str], Chart], write_values: Callable
+) -> None:
+    def levels(name: str, namespace: str, **settings: bool) -> set[str]:
+        objects = packed(name).render(write_values({"global": settings}), more=["--namespace", namespace])
+        identities = [jobs.identity_of({"spec": pod}, pod["containers"][0]) for _, pod in pod_specs(objects)]
+        return {text_at(identity, "seLinuxOptions", "level") for identity in identities}
+
+    (level,) = levels("valkey", "shop", seLinux=True) | levels("mariadb", "shop", seLinux=True)
+    first, second = map(int, level.removeprefix("s0:c").split(",c"))
+    assert first < second < 1024 and level not in levels("valkey", "other", seLinux=True)
+    assert levels("valkey", "shop") == levels("valkey", "shop", seLinux=True, openshift=True) == {""}

@@ -106,6 +106,7 @@ class FakeCluster:
     becomes_ready: bool = True
     reachable: bool = True
     git_version: str = "v1.36.3"
+    issuer: str = "https://oidc.example.org"
     lock: threading.RLock = field(default_factory=threading.RLock)
     counter: Iterator[int] = field(default_factory=lambda: itertools.count(1))
 
@@ -228,6 +229,8 @@ class FakeKubernetes:
             return {"gitVersion": self.cluster.git_version, "platform": "linux/amd64"}
         if path in ("/readyz", "/livez", "/healthz"):
             return "ok"
+        if path == "/.well-known/openid-configuration":
+            return {"issuer": self.cluster.issuer}
         if method != "GET":
             raise NotFound(f"The fake does not answer {method} {path}.")
         return self.get(path)

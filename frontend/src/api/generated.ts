@@ -731,6 +731,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/catalog/downloads/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Return the images, Python packages and jars that the newest versions of packages fetch. */
+        get: operations["catalog_downloads"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/catalog/packages/": {
         parameters: {
             query?: never;
@@ -1151,7 +1168,7 @@ export interface paths {
         delete: operations["clusters_remove"];
         options?: never;
         head?: never;
-        /** @description Rename the cluster, or set the URL of its log store or the domain of its apps. */
+        /** @description Rename the cluster, or set its log store, its domains or its mirrors. Existing services do not change. */
         patch: operations["clusters_rename"];
         trace?: never;
     };
@@ -6787,6 +6804,8 @@ export interface components {
             sizes?: components["schemas"]["SizesEnum"];
             /** @description How long each hook of the chart may run, for this service from now on. */
             hook_seconds?: number;
+            /** @description Take the cluster's current mirrors and SELinux setting. Pods may restart. */
+            use_cluster_settings?: boolean;
         };
         /** @description A team's new name, role, or whole list of members. */
         ChangeTeamRequest: {
@@ -6990,6 +7009,14 @@ export interface components {
             app_domain: string;
             /** @description The ClusterIssuer of their certificates. */
             app_issuer: string;
+            /** @description Overrides the DNS domain of the inventory. */
+            dns_domain: string;
+            /** @description The registry from which new services pull. */
+            image_mirror: string;
+            /** @description What new services use in place of PyPI. */
+            pypi_mirror: string;
+            /** @description The same for Maven Central. */
+            maven_mirror: string;
             readonly inventory: components["schemas"]["Inventory"] | null;
             services_count: number;
             readonly shared: components["schemas"]["Shared"] | null;
@@ -7656,6 +7683,25 @@ export interface components {
             tls_secret?: string;
             gateway?: string;
         };
+        /** @description Something that nodes or pods fetch. */
+        Download: {
+            kind: components["schemas"]["DownloadKindEnum"];
+            /** @description An image, a requirement, a path in a Maven repository, or a URL. */
+            source: string;
+            /** @description The name of an image in the cluster's mirror. */
+            target: string;
+            /** @description Of each file that is accepted. */
+            sha256: string[];
+            note: string;
+            /** @description Packages, `backups` or `builds`. */
+            used_by: string[];
+        };
+        /** @enum {string} */
+        DownloadKindEnum: "image" | "pypi" | "maven" | "other";
+        /** @description All that some packages fetch. */
+        Downloads: {
+            results: components["schemas"]["Download"][];
+        };
         /** @description The last drill of each volume, as one: as old as the oldest, and failed if any has. */
         Drill: {
             /** Format: date-time */
@@ -8270,6 +8316,23 @@ export interface components {
             observed_at: string;
             version: string;
             platform: string;
+            /**
+             * @description Empty if the cluster does not tell.
+             * @default
+             */
+            dns_domain?: string;
+            /**
+             * @description Of Services: IPv4, IPv6, or empty.
+             * @default
+             */
+            ip_family?: string;
+            /** @default false */
+            openshift?: boolean;
+            /**
+             * @description The system of a node comes with SELinux.
+             * @default false
+             */
+            selinux?: boolean;
             nodes: components["schemas"]["Node"][];
             totals: components["schemas"]["Totals"] | null;
             largest_pod: components["schemas"]["LargestPod"] | null;
@@ -9843,6 +9906,8 @@ export interface components {
             sizes?: components["schemas"]["SizesEnum"];
             /** @description How long each hook of the chart may run, for this service from now on. */
             hook_seconds?: number;
+            /** @description Take the cluster's current mirrors and SELinux setting. Pods may restart. */
+            use_cluster_settings?: boolean;
             /** @description Share the service under a domain; null stops sharing. Changes the values that its package declares. */
             domain?: components["schemas"]["DomainRequest"] | null;
         };
@@ -9915,6 +9980,8 @@ export interface components {
             sizes?: components["schemas"]["SizesEnum"];
             /** @description How long each hook of the chart may run, for this service from now on. */
             hook_seconds?: number;
+            /** @description Take the cluster's current mirrors and SELinux setting. Pods may restart. */
+            use_cluster_settings?: boolean;
             /** @description Share the service under a domain; null stops sharing. Changes the values that its package declares. */
             domain?: components["schemas"]["DomainRequest"] | null;
             /**
@@ -10983,12 +11050,16 @@ export interface components {
             /** @description The name of the environment. */
             confirm: string;
         };
-        /** @description A cluster's new name, the URL template of its log store, or the domain of its apps; an empty text removes one. */
+        /** @description A cluster's new name or settings; an empty text removes a setting. */
         RenameRequest: {
             name?: string;
             log_link?: string;
             app_domain?: string;
             app_issuer?: string;
+            dns_domain?: string;
+            image_mirror?: string;
+            pypi_mirror?: string;
+            maven_mirror?: string;
         };
         /** @description The playbook to run. For a sign with a node, `confirm` is the name of that node, which must be off. */
         RepairRequest: {
@@ -12929,6 +13000,12 @@ export interface components {
                 [key: string]: unknown;
             };
             merged_yaml: string;
+            /** @description What it has taken from its cluster; `values` override these. */
+            cluster_values: {
+                [key: string]: unknown;
+            };
+            /** @description `use_cluster_settings` would change it. */
+            has_outdated_cluster_settings: boolean;
             defaults: {
                 [key: string]: unknown;
             };
@@ -12976,9 +13053,9 @@ export interface components {
             packages?: string[];
             /** @description In place of the cluster's default. */
             storage_class?: string;
-            /** @description A mirror from which all images are pulled. */
+            /** @description In place of the cluster's image mirror. */
             image_registry?: string;
-            /** @description For pods that fetch from PyPI. */
+            /** @description In place of the cluster's PyPI mirror. */
             pypi_mirror?: string;
             /** @description The same for Maven Central. */
             maven_mirror?: string;
@@ -14973,6 +15050,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["NewToken"];
+                };
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    catalog_downloads: {
+        parameters: {
+            query?: {
+                /** @description The cluster whose image mirror is the `target`. */
+                cluster?: string;
+                /** @description By default all bundled packages. */
+                package?: string[];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Downloads"];
                 };
             };
             /** @description A refusal, with a stable code. */

@@ -19,9 +19,10 @@ initContainers:
         curl -fsSL --max-time 20 --retry 3 --retry-max-time 20 --retry-all-errors -o download "$URL" 2>failure || exit 0
         if echo "$SHA256  download" | sha256sum -c >/dev/null 2>&1; then mv download exporter.jar
         else echo "Its SHA-256 is not $SHA256." >failure; fi
+    {{- $jar := include "common.file" (dict "context" . "name" "jmx-exporter.txt") | trim | splitList "\n" | last | splitList " " }}
     env:
-      - {name: URL, value: "{{ trimSuffix "/" .Values.metrics.download.repository }}/io/prometheus/jmx/jmx_prometheus_httpserver/1.0.1/jmx_prometheus_httpserver-1.0.1.jar"}
-      - {name: SHA256, value: a493eb637f9eb827dc3bee2a8cb0dc6bf2b291ace896d4ebfe98b055e394ab1b}
+      - {name: URL, value: "{{ trimSuffix "/" .Values.metrics.download.repository }}/{{ index $jar 2 }}"}
+      - {name: SHA256, value: {{ index $jar 1 }}}
     resources:
       requests: {cpu: 20m, memory: 32Mi}
       limits: {memory: 32Mi}

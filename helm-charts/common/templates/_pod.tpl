@@ -3,6 +3,7 @@ Pod settings of the restricted Pod Security Standard. Takes a component with "ui
 "arch" when its image is built for one architecture only, and "sysctls" (dict "NAME" VALUE), of those that the standard allows.
 "pullSecret" is for an image of this pod alone. "stays" keeps Kubernetes' own wait for a lost node, for a pod whose work an eviction would lose.
 With global.openshift the platform assigns the IDs, and the pod requests none.
+With global.seLinux the pods of a namespace have one level, as on OpenShift: a pod with a random one would relabel a volume that it shares.
 */}}
 {{- define "common.pod" -}}
 automountServiceAccountToken: false
@@ -15,6 +16,10 @@ securityContext:
   runAsUser: {{ .uid }}
   runAsGroup: {{ default .uid .gid }}
   fsGroup: {{ default .uid .gid }}
+  {{- if .context.Values.global.seLinux }}
+  {{- $number := sha256sum .context.Release.Namespace | adler32sum | int64 }}
+  seLinuxOptions: {level: "s0:c{{ mod $number 512 }},c{{ add 512 (mod (div $number 65536) 512) }}"}
+  {{- end }}
   {{- end }}
   fsGroupChangePolicy: OnRootMismatch
   seccompProfile:

@@ -17,6 +17,7 @@ from anywhere.clusters import errors, practice
 from anywhere.clusters.connection import PORTAL, address_policy, save_uploaded_credential
 from anywhere.clusters.models import Cluster, ClusterState, Credential
 from anywhere.clusters.rules import kubeconfig as rules
+from anywhere.clusters.rules.facts import MIRRORS
 from anywhere.clusters.rules.kubeconfig_record import Kubeconfig
 from anywhere.lib.errors import UserFault
 from anywhere.lib.times import format_time
@@ -162,7 +163,7 @@ def rename(cluster: Cluster, user: User, *, name: str) -> Cluster:
 
 
 def change(cluster: Cluster, user: User, *, name: str | None = None, **texts: str) -> Cluster:
-    """Update the cluster's name, `log_link`, `app_domain` and `app_issuer`, as far as given, and return it."""
+    """Update the cluster's name and its other settings that are texts, as far as given, and return it."""
     with transaction.atomic():
         if name is not None:
             rename(cluster, user, name=name)
@@ -172,7 +173,12 @@ def change(cluster: Cluster, user: User, *, name: str | None = None, **texts: st
         cluster.save(update_fields=list(changed))
         if "log_link" in changed:
             write_audit(cluster.organization, user, "cluster.set_log_link", cluster, {"log_link": cluster.log_link})
-        if changed.keys() - {"log_link"}:
+        if "dns_domain" in changed:
+            write_audit(cluster.organization, user, "cluster.set_dns_domain", cluster, {"domain": cluster.dns_domain})
+        if changed.keys() & set(MIRRORS):
+            mirrors = {field: getattr(cluster, field) for field in MIRRORS}
+            write_audit(cluster.organization, user, "cluster.set_mirrors", cluster, mirrors)
+        if changed.keys() & {"app_domain", "app_issuer"}:
             detail = {"app_domain": cluster.app_domain, "app_issuer": cluster.app_issuer}
             write_audit(cluster.organization, user, "cluster.set_app_domain", cluster, detail)
     return cluster

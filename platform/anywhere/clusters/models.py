@@ -55,6 +55,10 @@ class Cluster(Row):
     log_link = models.CharField(max_length=2000, blank=True, default="", db_default="")  # see rules/log_link.py
     app_domain = models.CharField(max_length=180, blank=True, default="", db_default="")  # new apps get names below it
     app_issuer = models.CharField(max_length=253, blank=True, default="", db_default="")  # of their certificates
+    dns_domain = models.CharField(max_length=180, blank=True, default="", db_default="")  # overrides the inventory's
+    image_mirror = models.CharField(max_length=253, blank=True, default="", db_default="")
+    pypi_mirror = models.CharField(max_length=300, blank=True, default="", db_default="")
+    maven_mirror = models.CharField(max_length=300, blank=True, default="", db_default="")
     prometheus = models.JSONField(null=True, blank=True)  # an existing Prometheus: {namespace, service, port}
     needs_approval = models.BooleanField(default=False, db_default=False)  # see services/approvals
     # For a guest of a shared cluster: the registration whose endpoint and agent it uses.

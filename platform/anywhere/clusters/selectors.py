@@ -14,6 +14,7 @@ from anywhere.clusters.errors import KubeconfigRefused
 from anywhere.clusters.models import Cluster, ClusterShare, ClusterState, Credential
 from anywhere.clusters.rules import access as access_rules
 from anywhere.clusters.rules import kubeconfig as rules
+from anywhere.clusters.rules.facts import DEFAULT_DOMAIN, MIRRORS
 from anywhere.clusters.rules.findings import Finding
 from anywhere.clusters.rules.kubeconfig_record import Kubeconfig
 from anywhere.operations.models import ACTIVE, Operation
@@ -149,3 +150,25 @@ def _chosen(record: Kubeconfig) -> dict[str, Any]:
         "expires_at": record.expires_at,
         "namespace": record.context.namespace or None,
     }
+
+
+def dns_domain(cluster: Cluster) -> str:
+    """Return the suffix of the cluster's Service names: as set, else as last read, else the usual one."""
+    return _setting(cluster, "dns_domain") or (cluster.inventory or {}).get("dns_domain") or DEFAULT_DOMAIN
+
+
+def facts_of(cluster: Cluster) -> dict[str, Any]:
+    """Return what a new service takes from its cluster; empty for a usual cluster without mirrors."""
+    seen, domain = cluster.inventory or {}, dns_domain(cluster)
+    facts = {
+        "dns_domain": "" if domain == DEFAULT_DOMAIN else domain,
+        "openshift": seen.get("openshift"),
+        "selinux": seen.get("selinux") and not seen.get("openshift"),  # which assigns the levels itself
+        **{name: _setting(cluster, name) for name in MIRRORS},
+    }
+    return {name: value for name, value in facts.items() if value}
+
+
+def _setting(cluster: Cluster, name: str) -> str:
+    """Return a setting of the cluster; a guest without its own has its host's."""
+    return str(getattr(cluster, name) or (getattr(cluster.host, name) if cluster.host else ""))

@@ -207,6 +207,7 @@ SPECTACULAR_SETTINGS = {
         "PackageShareStateEnum": "catalog.models.PackageShareState",
         "ChannelKindEnum": "anywhere.alerts.models.ChannelKind",
         "ConformanceOutcomeEnum": "catalog.rules.conformance.OUTCOMES",
+        "DownloadKindEnum": ["image", "pypi", "maven", "other"],
         "DeploymentStateEnum": "services.builds.api.serializers.STATES",
         "DeploymentTriggerEnum": "services.builds.api.serializers.TRIGGERS",
         "DifferenceStateEnum": "services.healing.api.views.STATES",

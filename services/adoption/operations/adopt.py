@@ -146,7 +146,7 @@ def _reproducing(
     def render(one: Choice) -> list[Object]:
         wanted = desired_release.build(
             name=release.name, namespace=release.namespace, version=one.version, plan=one.plan, values=one.values,
-            secrets=one.secrets,
+            secrets=one.secrets, facts={},
         )  # fmt: skip
         found = rendering.render_with_permissions(cluster, gateways, wanted, upgrade=True, is_new=False)
         if found.denied and not found.objects:

@@ -42,7 +42,7 @@ def sync_record(kubernetes: KubernetesGateway, service: Service) -> None:
     if schedule.filter(record_digest=digest).update(record_problem=""):
         return
     ref = Ref.named("Job", f"record-{digest[:16]}", service.namespace)
-    network = network_variables(service.organization_id)
+    network = network_variables(service.organization_id, service.cluster_facts)
     job = kubernetes.find(ref)
     if job is None:
         # The job of an earlier record would stay, or overwrite this one.

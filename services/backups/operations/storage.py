@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.models import Cluster
 from anywhere.clusters.rules.access import SYSTEM_NAMESPACE
+from anywhere.clusters.selectors import facts_of
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
 from anywhere.kubernetes.objects import is_condition_true
 from anywhere.lib import redact
@@ -58,8 +59,9 @@ def start_job(
     """Start bucket.sh for a storage that is not saved yet, and return the wait for its job."""
     name, namespace = namespace_for_jobs(cluster, kubernetes)
     meta: Object = {"name": f"storage-{action}-{run.operation.pk.hex[-12:]}", "namespace": name, "labels": {}}
-    network = network_variables(cluster.organization_id)
-    job = bucket.job(meta, bucket.pod(meta["name"], bucket.mount_in(namespace), action), seconds)
+    network = network_variables(cluster.organization_id, facts_of(cluster))
+    mount, mirror = bucket.mount_in(namespace), facts_of(cluster).get("image_mirror", "")
+    job = bucket.job(meta, jobs.mirrored(bucket.pod(meta["name"], mount, action), mount, mirror), seconds)
     run.secrets |= redact.secrets_in(network.get("https_proxy", ""))
     cluster_jobs.start(kubernetes, job, [jobs.secret(meta, bucket.environment(given) | network)])
     return cluster_jobs.JobWait(run, kubernetes, Ref.of(job))

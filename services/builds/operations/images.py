@@ -78,7 +78,7 @@ def build_image(run: Run, gateways: Gateways, build: Build, recipe: Recipe, step
             raise failures.no_registry(service.cluster.name)
         own = selectors.settings_of(service.organization_id)
         job = _describe_job(kubernetes, build, replace(recipe, ref=build.commit or recipe.ref), registry, own)
-        shared = _shared_variables(own, registry)
+        shared = _shared_variables(own, registry, build.service)
         run.secrets |= variables.secrets_in({**shared, "password": registry.password})
         run.secrets |= {login["password"] for login in (own.logins or {}).values()}
         run.secrets |= {entry["auth"] for entry in job.logins.values()}
@@ -123,8 +123,8 @@ def delete_objects(gateways: Gateways, service: Service) -> None:
             gateways.kubernetes.delete(registries.pull_secret(service))
 
 
-def _shared_variables(own: BuildSettings, registry: ImageRegistry) -> dict[str, str]:
-    inside = [] if own.registry else [registry.push.partition(":")[0]]
+def _shared_variables(own: BuildSettings, registry: ImageRegistry, service: Service) -> dict[str, str]:
+    inside = [*([] if own.registry else [registry.push.partition(":")[0]]), *network.own_domain(service.cluster_facts)]
     return variables.with_proxy(own.variables or {}, network.proxy_variables(own.proxy or "", own.no_proxy, inside))
 
 
@@ -137,11 +137,12 @@ def _describe_job(
     is_pruned = registry.is_pruned and "build" in service.version.definition  # revisions then name the images in use
     values = masked_merged(service)
     pull_secrets = value_at(values, "global", "imagePullSecrets") or ()
+    given = variables.of_build(recipe, _shared_variables(own, registry, service), values)
     return jobs.BuildJob(
         name=_job_name(build, "plan"), namespace=service.namespace, owner=str(service.pk),
         repository=f"{service.namespace}.{service.name}", recipe=recipe, plan=None, registry=registry,
         archive=b"" if recipe.url else sources.archive(service.organization_id, recipe), values=values,
-        variables=variables.of_build(recipe, _shared_variables(own, registry), values),
+        variables=given | network.mirror_variables(service.cluster_facts, given),
         ca=own.ca, logins=auths_of(own.logins or {}), disk_gib=own.disk_gib,
         pull_secrets=registries.in_pull_secrets(kubernetes, service, pull_secrets),
         mirror=own.mirror, memory_gib=own.memory_gib, has_probe=not is_proven,

@@ -12,7 +12,7 @@ CRANE = "gcr.io/go-containerregistry/crane/debug:v0.22.1"
 KANIKO = "ghcr.io/osscontainertools/kaniko:v1.29.1"
 # Not the slim variants: these have a compiler, git, and libraries such as libpq that the result needs too.
 _PYTHON, _NODE, _RUBY = "docker.io/library/python:{}", "docker.io/library/node:{}", "docker.io/library/ruby:{}"
-_GRADLE = "docker.io/library/gradle:jdk{}"
+GRADLE = "docker.io/library/gradle:jdk{}"
 _NGINX = "docker.io/nginx/nginx-unprivileged:1.30.8"
 BUILDERS = {
     "dockerfile": (KANIKO, ""),
@@ -41,7 +41,7 @@ def images(recipe: Recipe, plan: BuildPlan) -> tuple[str, str]:
     if plan.builder.value not in BUILDERS:
         return recipe.base, recipe.base
     tool, base = (image.format(plan.version.value) for image in BUILDERS[plan.builder.value])
-    return _GRADLE.format(plan.version.value) if plan.manager.value == "gradle" else tool, base
+    return GRADLE.format(plan.version.value) if plan.manager.value == "gradle" else tool, base
 
 
 def build_variables(plan: BuildPlan) -> dict[str, str]:

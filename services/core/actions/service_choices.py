@@ -14,12 +14,13 @@ from catalog.rules import guards, versions
 from catalog.rules.corrections import with_defaults
 from catalog.rules.schema import generated_secrets
 from catalog.rules.validation import messages_by_path, problems
-from catalog.rules.values import MASK, find, holds, insert_secrets, is_masked, move_secrets, put, split_secrets
+from catalog.rules.values import MASK, find, holds, insert_secrets, is_masked, move_secrets, overlay, put, split_secrets
 from services.core import errors, extensions
 from services.core.models import ReleaseState, Revision, Service, ServiceState
 from services.core.rules.apply import refusals
 from services.core.rules.network import domains
 from services.core.rules.values import conditions, edits, found_secrets, logins, sizes
+from services.core.rules.values.cluster_layer import ClusterFacts
 from services.core.rules.values.edits import Intent
 from services.core.selectors import effective_values, service_details
 
@@ -33,7 +34,7 @@ PLACEHOLDER_OF_KIND = {
 class Choice:
     """A complete, checked choice: version, plan, the person's values without secrets, and the secrets.
 
-    `scaled` are the paths of the values that Scale has set.
+    `scaled` are the paths of the values that Scale has set. Without `cluster_facts`, a service keeps its own.
     """
 
     version: Version
@@ -41,6 +42,15 @@ class Choice:
     values: Mapping[str, Any]
     secrets: dict[str, str]
     scaled: Sequence[str] = ()
+    cluster_facts: ClusterFacts | None = None
+
+    def facts_for(self, service: Service) -> ClusterFacts:
+        """Return the facts of its cluster that the service has after this choice."""
+        return service.cluster_facts if self.cluster_facts is None else self.cluster_facts
+
+    def merged_for(self, service: Service) -> dict[str, Any]:
+        """Return the merged values that the service has after this choice."""
+        return effective_values.merged(self.version, self.plan, self.values, self.facts_for(service))
 
 
 def validated_choice(
@@ -136,7 +146,7 @@ def check_guards(service: Service, choice: Choice) -> None:
 
 def guard_problems(service: Service, choice: Choice) -> list[dict[str, str]]:
     """Return [{code, path, detail, way}] of the guards that refuse the change."""
-    new = effective_values.merged(choice.version, choice.plan, choice.values)
+    new = choice.merged_for(service)
     old, ran = effective_values.applied_values(service), effective_values.last_running_values(service)
     definition, before = choice.version.definition, service.version.definition
     if versions.key(choice.version.version) < versions.key(service.version.version):
@@ -153,7 +163,7 @@ def choice_after_change(service: Service, body: Mapping[str, Any]) -> Choice:
     are kept unless the values name them, or `sizes` is "plan" and another plan is chosen.
 
     With `secrets`, the texts for the masks by path, the values are complete: Scale's sizes and the secrets that they
-    do not name are dropped, except for generated ones.
+    do not name are dropped, except for generated ones. With `use_cluster_settings`, it takes the cluster's mirrors.
     """
     if (number := body.get("revision")) is not None:
         revision = _get_revision(service, number)
@@ -161,7 +171,7 @@ def choice_after_change(service: Service, body: Mapping[str, Any]) -> Choice:
         secrets = dict(revision.secrets or {})
         if "users" in revision.version.definition:  # a password that was rotated must not come back
             secrets |= {path: text for path, text in (service.secrets or {}).items() if path == logins.PASSWORDS}
-        return Choice(revision.version, revision.plan, values, secrets, revision.scaled or ())
+        return Choice(revision.version, revision.plan, values, secrets, revision.scaled or (), revision.cluster_facts)
     version = body.get("version") or service.version
     plan = body.get("plan") or service.plan
     given = body.get("values")
@@ -190,7 +200,8 @@ def choice_after_change(service: Service, body: Mapping[str, Any]) -> Choice:
         values = sizes.without(values, against)
         scaled = [path for path in scaled if path not in {one.path for one in against}]
     values = _with_kept_values(service, version, plan, values, given)
-    return replace(validated_choice(version, plan, values, kept), scaled=scaled)
+    facts = effective_values.current_facts(service) if body.get("use_cluster_settings") else None
+    return replace(validated_choice(version, plan, values, kept), scaled=scaled, cluster_facts=facts)
 
 
 def patched_choice(service: Service, patch: Mapping[str, Any]) -> Choice:
@@ -244,7 +255,8 @@ def _with_kept_values(
         values = edits.patched(values, {logins.LOGINS: None}) | logins.kept(service.values)
     for keep in extensions.KEPT_VALUES:
         values = keep(service, values, given)
-    now, after = effective_values.applied_values(service), effective_values.merged(version, plan, values)
+    now = effective_values.applied_values(service)
+    after = effective_values.merged(version, plan, values, service.cluster_facts)
     for path, present in guards.kept(version.definition.get("guards") or [], now, after).items():
         if find(values, path) is None:
             values = put(values, path, present)
@@ -300,14 +312,17 @@ def scaling_refusal(rule: Mapping[str, Any], now: int, replicas: int) -> errors.
 
 def changed_fields(service: Service, choice: Choice) -> list[dict[str, Any]]:
     """Return the changes that a choice makes to a service's desired state, field by field, with secrets redacted."""
+    own, chosen = service.values, choice.values
+    if choice.facts_for(service) != service.cluster_facts:
+        own = overlay([effective_values.cluster_values(service.version, own, service.cluster_facts), own])
+        chosen = overlay([effective_values.cluster_values(choice.version, chosen, choice.cluster_facts), chosen])
     before = Intent(
         service.version.version,
         service.plan,
-        service.values,
+        own,
         effective_values.merged_values(service),
         service.secrets or {},
     )
-    merged = effective_values.merged(choice.version, choice.plan, choice.values)
-    after = Intent(choice.version.version, choice.plan, choice.values, merged, choice.secrets)
+    after = Intent(choice.version.version, choice.plan, chosen, choice.merged_for(service), choice.secrets)
     secrets = found_secrets.texts_of([*before.secrets.values(), *after.secrets.values()])
     return [redact.data(change, secrets) for change in edits.changes(before, after)]

@@ -12,6 +12,7 @@ from anywhere.accounts.access import check_place
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
 from anywhere.clusters.models import Cluster, ClusterState
+from anywhere.clusters.selectors import facts_of
 from anywhere.lib.errors import UserFault
 from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
@@ -79,6 +80,7 @@ def request_install(
                 organization=organization, cluster=cluster, package=version.package, version=choice.version,
                 name=name, namespace=namespace, plan=choice.plan, values=choice.values, requested_by=user,
                 reason="Being installed", hook_seconds=hook_seconds, labels=labels or {},
+                cluster_facts=facts_of(cluster),
             )  # fmt: skip
             service.secrets = choice.secrets
             service.save(force_insert=True)
@@ -181,8 +183,9 @@ def save_choice(service: Service, choice: Choice) -> list[dict[str, Any]]:
     changes = changed_fields(service, choice)
     service.version, service.plan, service.values = choice.version, choice.plan, choice.values
     service.secrets, service.scaled = choice.secrets, list(choice.scaled)
+    service.cluster_facts = choice.facts_for(service)
     service.generation += 1
-    service.save(update_fields=["version", "plan", "values", "secrets_blob", "scaled", "generation"])
+    service.save(update_fields=["version", "plan", "values", "secrets_blob", "scaled", "cluster_facts", "generation"])
     return changes
 
 
@@ -256,6 +259,8 @@ def _change_summary(service: Service, choice: Choice, hook_seconds: int | None) 
         phrases.append(f"plan {service.plan} → {choice.plan}")
     if choice.values != service.values or choice.secrets != (service.secrets or {}):
         phrases.append("values")
+    if choice.facts_for(service) != service.cluster_facts:
+        phrases.append("cluster settings")
     if hook_seconds not in (None, service.hook_seconds):
         phrases.append(f"hook timeout → {hook_seconds} s")
     return "Change " + (", ".join(phrases) or "nothing")
@@ -441,6 +446,6 @@ def plan_input(service: Service, choice: Choice) -> dict[str, Any]:
     kept = sizes_overriding_plan(service, choice.version, choice.plan, choice.values) if is_other_plan else []
     return {
         "service": str(service.pk), "version": str(choice.version.pk), "plan": choice.plan,
-        "values": choice.values, "secrets": choice.secrets,
+        "values": choice.values, "secrets": choice.secrets, "cluster_facts": choice.cluster_facts,
         "values_changed": changed_fields(service, choice), "sizes": [one.as_dict() for one in kept],
     }  # fmt: skip

@@ -13,6 +13,7 @@ from anywhere.accounts.access import check_place
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import Organization, User
 from anywhere.clusters.models import Cluster
+from anywhere.clusters.selectors import facts_of
 from anywhere.lib.errors import UserFault
 from anywhere.operations import actions as operations
 from anywhere.operations.models import Operation
@@ -165,7 +166,7 @@ def _create_planned_service(stack: Stack, user: User, chosen: MemberChoice) -> N
         organization=stack.organization, cluster=stack.cluster, package=choice.version.package,
         version=choice.version, name=chosen.service, namespace=stack.namespace, plan=choice.plan,
         values=choice.values, requested_by=user, stack=stack, member=chosen.member, state=ServiceState.PLANNED,
-        reason="Not started yet",
+        reason="Not started yet", cluster_facts=facts_of(stack.cluster),
     )  # fmt: skip
     service.secrets = choice.secrets
     service.save(force_insert=True)

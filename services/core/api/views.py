@@ -474,12 +474,14 @@ class ServiceValues(ApiView):
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return the values; secrets are masked."""
         service = access.get_service(request.user, id)
-        merged = effective_values.masked_merged(service)
+        merged, facts = effective_values.masked_merged(service), service.cluster_facts
         self.generation = service.generation
         return Response(
             {
                 "values": effective_values.masked_values(service),
                 "merged_yaml": helm_yaml.to_yaml(merged),
+                "cluster_values": effective_values.cluster_values(service.version, service.values, facts),
+                "has_outdated_cluster_settings": effective_values.current_facts(service) != facts,
                 "defaults": service.version.values,
                 "schema": service.version.schema,
                 "version": service.version.version,

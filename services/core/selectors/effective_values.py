@@ -1,4 +1,4 @@
-"""The values of a service as its chart sees them: chart, plan and what a person set."""
+"""The values of a service as its chart sees them: chart, cluster, plan and what a person set."""
 
 from __future__ import annotations
 
@@ -6,13 +6,15 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
+from anywhere.clusters import selectors as clusters
 from anywhere.operations.models import FINAL, Operation
 from catalog.models import Version
 from catalog.rules.definition import is_application
 from catalog.rules.values import MASK, MASKED, find, holds, insert_secrets, on_defaults
 from services.core.models import Revision, Service, Stack, Verdict
 from services.core.rules.apply import server
-from services.core.rules.values import found_secrets
+from services.core.rules.values import cluster_layer, found_secrets
+from services.core.rules.values.cluster_layer import ClusterFacts
 
 APPLYING_KINDS = ("install", "change", "scale", "autoscale", "rollback", "retry")  # these apply the desired state
 NOT_STARTED = ("image.", "capacity.", "placement.", "quota.")  # the starts of the codes of pods without a container
@@ -23,14 +25,32 @@ def plan_values(version: Version, plan: str) -> dict[str, Any]:
     return next((dict(p["values"]) for p in version.plans if p["name"] == plan), {})
 
 
-def merged(version: Version, plan: str, values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return chart, plan and a person's values as the chart will see them."""
-    return on_defaults(version.values, [plan_values(version, plan), values])
+def cluster_values(version: Version, values: Mapping[str, Any], facts: ClusterFacts | None) -> dict[str, Any]:
+    """Return the values that a cluster's facts set below a person's."""
+    return cluster_layer.values(facts, version.values, version.schema, values) if facts else {}
 
 
-def merged_values(service: Service) -> dict[str, Any]:
-    """Return chart, plan and the person's values of a service as one, without any secret."""
-    return merged(service.version, service.plan, service.values)
+def merged(version: Version, plan: str, values: Mapping[str, Any], facts: ClusterFacts | None = None) -> dict[str, Any]:
+    """Return chart, cluster, plan and a person's values as the chart will see them.
+
+    Whoever compares the result with `merged_values`, other than by sizes or versions, has to pass the `facts`.
+    """
+    return on_defaults(version.values, [cluster_values(version, values, facts), plan_values(version, plan), values])
+
+
+def merged_values(service: Service | Revision) -> dict[str, Any]:
+    """Return chart, cluster, plan and the person's values of a service or a revision as one, without any secret."""
+    return merged(service.version, service.plan, service.values, service.cluster_facts)
+
+
+def current_facts(service: Service) -> dict[str, Any]:
+    """Return the facts that a service has once it takes its cluster's current settings."""
+    return cluster_layer.refreshed(service.cluster_facts, clusters.facts_of(service.cluster))
+
+
+def dns_domain(service: Service) -> str:
+    """Return the suffix of a service's addresses: the one that a person has set for it, else its cluster's."""
+    return str(service.values.get("clusterDomain") or clusters.dns_domain(service.cluster))
 
 
 def is_standby(service: Service) -> bool:
@@ -52,7 +72,7 @@ def applied_values(service: Service) -> dict[str, Any]:
     """
     last = service.revisions.select_related("version", "operation").order_by("-number").first()
     if service.has_deferred_change:
-        return merged(last.version, last.plan, last.values) if last else {}
+        return merged_values(last) if last else {}
     since = Operation.objects.filter(subject_type="service", subject_id=service.pk, kind__in=APPLYING_KINDS)
     if last:
         since = since.filter(created_at__gt=(last.operation or last).created_at)
@@ -60,7 +80,7 @@ def applied_values(service: Service) -> dict[str, Any]:
     may_be_applied = any(state not in FINAL or checked for state, checked in rows)
     if may_be_applied or not (rows or (last and _was_not_reached(service))):
         return merged_values(service)
-    return merged(last.version, last.plan, last.values) if last else {}
+    return merged_values(last) if last else {}
 
 
 def _was_not_reached(service: Service) -> bool:
@@ -72,14 +92,14 @@ def _was_not_reached(service: Service) -> bool:
 def last_working_values(service: Service) -> dict[str, Any]:
     """Return the merged values of the last revision whose operation completed, {} if there is none."""
     last = service.revisions.exclude(status="failed").select_related("version").order_by("-number").first()
-    return merged(last.version, last.plan, last.values) if last else {}
+    return merged_values(last) if last else {}
 
 
 def disruptions(service: Service, version: Version, after: Mapping[str, Any]) -> list[Mapping[str, Any]]:
     """Return the package's `disruptions` that a change from the newest revision to these merged values causes."""
     possible = [one for one in version.definition.get("disruptions", ()) if holds({"when": one["to"]}, after)]
     last = service.revisions.select_related("version").order_by("-number").first() if possible else None
-    return [one for one in possible if last and holds(one, merged(last.version, last.plan, last.values))]
+    return [one for one in possible if last and holds(one, merged_values(last))]
 
 
 def last_running_values(service: Service) -> dict[str, Any]:
@@ -91,7 +111,7 @@ def last_running_values(service: Service) -> dict[str, Any]:
     until = None
     for row in service.revisions.select_related("version", "operation").order_by("-number"):
         if row.status != "failed" or _was_running(service, row, until):
-            return merged(row.version, row.plan, row.values)
+            return merged_values(row)
         until = row.created_at
     return {}
 

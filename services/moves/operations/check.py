@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.models import Cluster
+from anywhere.clusters.selectors import facts_of
 from anywhere.kubernetes.gateway import Ref
 from anywhere.kubernetes.objects import name_of
 from anywhere.operations.errors import OperationFailed
@@ -66,5 +67,5 @@ def check_fit(run: Run, services: Sequence[Service], target: Cluster) -> None:
 def _release_on(service: Service, target: Cluster) -> desired_release.DesiredRelease:
     return desired_release.build(
         name=service.name, namespace=service.namespace, version=service.version, plan=service.plan,
-        values=selectors.values_on(service, target), secrets=service.secrets or {},
+        values=selectors.values_on(service, target), secrets=service.secrets or {}, facts=facts_of(target),
     )  # fmt: skip

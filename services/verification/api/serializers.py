@@ -25,10 +25,10 @@ class VerifyClusterIn(In):
         r"\A[a-z0-9][-a-z0-9.]*\Z", max_length=253, required=False, help_text="In place of the cluster's default."
     )
     image_registry = serializers.RegexField(
-        r"\A[\w.:/-]+\Z", max_length=253, required=False, help_text="A mirror from which all images are pulled."
+        r"\A[\w.:/-]+\Z", max_length=253, required=False, help_text="In place of the cluster's image mirror."
     )
     pypi_mirror = serializers.RegexField(
-        URL, max_length=300, required=False, help_text="For pods that fetch from PyPI."
+        URL, max_length=300, required=False, help_text="In place of the cluster's PyPI mirror."
     )
     maven_mirror = serializers.RegexField(URL, max_length=300, required=False, help_text="The same for Maven Central.")
     version = serializers.CharField(max_length=60, required=False, help_text="Of one package; by default the newest.")
@@ -67,3 +67,20 @@ class PackageVerificationOut(Out):
     )
     report = serializers.CharField(help_text="Plain text for a bug report, without secrets.")
     created_at = serializers.DateTimeField()
+
+
+class DownloadOut(Out):
+    """Something that nodes or pods fetch."""
+
+    kind = serializers.ChoiceField(choices=["image", "pypi", "maven", "other"])
+    source = serializers.CharField(help_text="An image, a requirement, a path in a Maven repository, or a URL.")  # type: ignore[assignment]
+    target = serializers.CharField(allow_blank=True, help_text="The name of an image in the cluster's mirror.")
+    sha256 = serializers.ListField(child=serializers.CharField(), help_text="Of each file that is accepted.")
+    note = serializers.CharField(allow_blank=True)
+    used_by = serializers.ListField(child=serializers.CharField(), help_text="Packages, `backups` or `builds`.")
+
+
+class DownloadsOut(Out):
+    """All that some packages fetch."""
+
+    results = DownloadOut(many=True)

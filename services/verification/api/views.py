@@ -8,11 +8,12 @@ from drf_spectacular.utils import OpenApiParameter, extend_schema
 from rest_framework.response import Response
 
 from anywhere.clusters.access import get_cluster
+from anywhere.clusters.selectors import facts_of
 from anywhere.lib.api.serializers import page_of
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.operations.api.serializers import OperationOut
-from services.verification import access, actions
-from services.verification.api.serializers import PackageVerificationOut, VerifyClusterIn
+from services.verification import access, actions, selectors
+from services.verification.api.serializers import DownloadsOut, PackageVerificationOut, VerifyClusterIn
 
 
 class VerifyCluster(ApiView):
@@ -48,3 +49,22 @@ class Verifications(ApiView):
         """Return a page of the latest results, one for each cluster and package."""
         rows = access.verifications(request.user, org, request.query_params.get("cluster", ""))
         return self.page(rows, PackageVerificationOut)
+
+
+class Downloads(ApiView):
+    """What has to be in a cluster's mirrors."""
+
+    @extend_schema(
+        operation_id="catalog_downloads",
+        parameters=[
+            OpenApiParameter("package", str, many=True, description="By default all bundled packages."),
+            OpenApiParameter("cluster", UUID, description="The cluster whose image mirror is the `target`."),
+        ],
+        responses=DownloadsOut,
+    )
+    def get(self, request: ApiRequest) -> Response:
+        """Return the images, Python packages and jars that the newest versions of packages fetch."""
+        cluster, packages = request.query_params.get("cluster"), request.query_params.getlist("package")
+        facts = facts_of(get_cluster(request.user, cluster)) if cluster else {}
+        rows = selectors.downloads(request.user, list(filter(None, packages)), facts.get("image_mirror", ""))
+        return self.show(DownloadsOut, {"results": rows})

@@ -8,15 +8,14 @@ from typing import Any
 from anywhere.kubernetes.objects import Raw, mappings_at, name_of, text_at
 from catalog.rules.conformance import CHECKS
 from catalog.rules.values import find, put
+from services.core.rules.values import cluster_layer
 from services.core.rules.values.edits import patched
-from services.core.rules.values.found_secrets import leaves
 
 NAMESPACE = "anywhere-verify"
 DEFAULT_PACKAGES = ("anywhere/postgresql", "anywhere/valkey", "anywhere/webapp")
 REGISTRY = "anywhere/registry"
 APP = {"source": {"builder": "static", "files": {"index.html": "It works.\n"}}, "health": {"path": "/"}}
-PATHS = {"storage_class": "persistence.storageClass", "image_registry": "global.imageRegistry"}
-MIRRORED = {"pypi_mirror": "https://pypi.org/simple", "maven_mirror": "https://repo1.maven.org/maven2"}
+PATHS = {"storage_class": "persistence.storageClass", "image_registry": cluster_layer.REGISTRY}
 TITLES = {
     "registry": "Install a registry for the build",
     "app": "Build, deploy and probe a small app",
@@ -52,8 +51,8 @@ def values(definition: Mapping[str, Any], defaults: Mapping[str, Any], options: 
 
 
 def _paths(option: str, defaults: Mapping[str, Any]) -> list[str]:
-    if option in MIRRORED:
-        return [leaf.path for leaf in leaves(defaults) if leaf.value == MIRRORED[option]]
+    if option in cluster_layer.INDEXES:
+        return cluster_layer.index_paths(option, defaults)
     return [PATHS[option]] if find(defaults, PATHS[option]) is not None else []
 
 

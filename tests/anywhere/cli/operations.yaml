@@ -56,6 +56,7 @@ commands:
   catalog shares decline: [package_shares_decline]
   catalog shares list: [package_shares_list]
   catalog show: [packages_estimate, packages_show]
+  catalog downloads: [catalog_downloads]
   catalog verify: [providers_verification, providers_verify]
   clusters add: [clusters_register, clusters_practice]
   clusters join: [clusters_join, clusters_join_show, clusters_join_cancel]

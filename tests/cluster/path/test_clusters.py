@@ -35,6 +35,31 @@ def with_another_context(kubeconfig: str) -> dict[str, Any]:
     return {**source, "current-context": "away"}
 
 
+def test_the_facts_are_learnt_and_a_new_service_takes_the_mirror(
+    command: CommandLine, kubeconfig: str, kubectl: Callable[..., str], name: str
+) -> None:
+    def of_server(path: str) -> str:
+        return kubectl("-n", name, "get", "pod", f"{name}-0", "-o", f"jsonpath={{{path}}}")
+
+    seen = command.json("clusters", "add", "home", "--kubeconfig", kubeconfig)["inventory"]
+    assert [seen[key] for key in ("dns_domain", "ip_family", "openshift", "selinux")] == [
+        "cluster.local", "IPv4", False, False,
+    ]  # fmt: skip
+    command.run("clusters", "change", "home", "--image-mirror", "mirror.gcr.io")
+    command.run("services", "install", "valkey", "--name", name, "--set", "global.seLinux=true", "--wait")
+    image, uid = of_server(".spec.containers[0].image"), of_server(".metadata.uid")
+    assert image.startswith("mirror.gcr.io/valkey/valkey:")
+    assert of_server(".spec.securityContext.seLinuxOptions.level").startswith("s0:c")
+    assert f" {image}\n" in command.run("catalog", "downloads", "valkey", "--cluster", "home")
+
+    command.run("clusters", "change", "home", "--image-mirror", "")
+    command.run("services", "retry", name, "--wait")
+    assert of_server(".metadata.uid") == uid
+    command.run("services", "change", name, "--use-cluster-settings", "--wait")
+    assert of_server(".spec.containers[0].image") == image.replace("mirror.gcr.io", "docker.io")
+    command.run("clusters", "remove", "home", "--forget")
+
+
 def test_the_context_is_chosen_and_the_cluster_read_and_removed(
     command: CommandLine, kubeconfig: str, kubectl: Callable[..., str], tmp_path: Path
 ) -> None:

@@ -30,6 +30,14 @@ def tried(world, **more):
 
 
 @with_database
+def test_the_check_pulls_its_image_from_the_mirror_of_the_cluster(world):
+    Cluster.objects.update(reachable=True, image_mirror="mirror.test/hub")
+    world.cell.output = ["fr-par"]
+    tried(world)
+    assert world.cell.jobs[0]["containers"][0]["image"].startswith("mirror.test/hub/curlimages/curl:")
+
+
+@with_database
 def test_a_refusal_keeps_the_keys_that_work_and_shows_no_secret(world):
     Cluster.objects.update(reachable=True)
     world.cell.output = ["fr-par"]

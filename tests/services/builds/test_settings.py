@@ -40,11 +40,11 @@ def test_secrets_are_kept_and_not_shown(put, tmp_path):
     assert [saved.json()[name] for name in ("ca", "proxy", "has_proxy_login", "pull_logins")] == [
         ca.decode(), "http://proxy.test:3128", True, [{"host": "docker.io", "username": "reader"}]
     ]  # fmt: skip
-    of_jobs = selectors.network_variables(BuildSettings.objects.get().organization_id)
+    of_jobs = selectors.network_variables(BuildSettings.objects.get().organization_id, {})
     assert of_jobs["CA_CERTIFICATES"] == ca.decode() and SECRET in of_jobs["HTTPS_PROXY"]
     assert {".svc", ".company.test"} <= set(of_jobs["no_proxy"].split(","))
     put(ca="", proxy="")
-    assert selectors.network_variables(BuildSettings.objects.get().organization_id) == {}
+    assert selectors.network_variables(BuildSettings.objects.get().organization_id, {}) == {}
 
 
 def test_what_cannot_work_is_refused(put):

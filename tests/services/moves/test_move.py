@@ -92,6 +92,15 @@ def test_the_target_gets_the_copy_of_the_stopped_service_and_its_settings(world,
     assert plan(world, new, world.cluster.name)["refusals"] == [f"db: {errors.data_there('db', world.cluster.name)}"]
 
 
+def test_a_move_takes_the_facts_of_the_target_and_the_copy_is_made_with_those_of_the_source(world, west, db):
+    Service.objects.update(cluster_facts={"image_mirror": "home.test", "dns_domain": "home.internal"})
+    Cluster.objects.filter(name="west").update(image_mirror="west.test")
+    assert end(move(world, db)).state == "succeeded"
+    assert Service.objects.get(state="present").cluster_facts == {"image_mirror": "west.test"}
+    registries = [cell.jobs[0]["containers"][0]["image"].partition("/")[0] for cell in (world.cell, west)]
+    assert registries == ["home.test", "west.test"]
+
+
 def test_a_providers_grant_follows_a_move_and_no_copy(world, db):
     before = factories.grant(db, max_replicas=3, availability_targets={"*": 99.9})
     for occasion in (Occasion.COPY, Occasion.RESTORE):

@@ -5,6 +5,7 @@ import { ButtonLink } from '../../components/button'
 import { useOrg } from '../../lib/session'
 import { AppDomainCard } from './components/app-domain-card'
 import { ApprovalRuleCard } from './components/approval-rule-card'
+import { MirrorsCard } from './components/mirrors-card'
 import { SettingCard } from './components/setting-card'
 import { useCluster } from './use-cluster'
 
@@ -22,6 +23,7 @@ export function SettingsPage(): ReactElement {
         </SettingCard>
       )}
       <AppDomainCard cluster={cluster} />
+      <MirrorsCard cluster={cluster} />
       <ApprovalRuleCard cluster={cluster} />
       {!cluster.is_practice && (
         <section className="card" aria-labelledby="sharing">

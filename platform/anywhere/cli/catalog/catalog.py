@@ -66,6 +66,25 @@ def publishers(name: Annotated[str, typer.Argument(help="A package name, such as
     output.table(("PACKAGE", "VERSION", "PUBLISHER", "WHAT IT IS"), rows, f"No package is called {name}.")
 
 
+@app.command("downloads")
+def downloads(
+    packages: Annotated[list[str] | None, typer.Argument(help="By default all bundled packages.")] = None,
+    cluster: Annotated[str, typer.Option(help="Also show each image's name in this cluster's mirror.")] = "",
+) -> None:
+    """List what a cluster's mirrors need: images, Python packages and jars. Each line begins with its kind."""
+    client = connected()
+    where = {"cluster": client.cluster(cluster)["id"]} if cluster else {}
+    found = client.get("catalog/downloads/", package=packages or [], **where)["results"]
+    if output.options.json:
+        output.document(found)
+        return
+    for download in found:
+        hashes = [f"sha256:{digest}" for digest in download["sha256"]]
+        words = [download["kind"], download["source"], download["target"], *hashes]
+        line = " ".join(filter(None, words)) + (f"  # {download['note']}" if download["note"] else "")
+        output.out.print(Text(line), soft_wrap=True)
+
+
 def _name(card: dict, *, in_full: bool = False) -> str:
     """Return the name to install the package by, prefixed with its provider if the bare name may be ambiguous."""
     is_clear = card["provider"]["slug"] == "anywhere" or not (in_full or card["publishers"] > 1)

@@ -20,6 +20,7 @@ from anywhere.lib.times import parse_time
 
 app = typer.Typer(no_args_is_help=True)
 GIB = 2**30
+MIRRORS = {"image_mirror": "Image mirror", "pypi_mirror": "PyPI mirror", "maven_mirror": "Maven mirror"}
 app.command("join")(joining.join)
 app.command("monitoring")(monitoring.monitoring)
 app.command("verify")(verification.verify)
@@ -132,10 +133,22 @@ def _print(cluster: dict[str, Any]) -> None:
         c["name"] + (" (default)" if c["is_default"] else "") for c in inventory.get("storage_classes") or []
     )
     output.out.print(f"Storage classes: {classes or 'none'}")
+    output.out.print(_dns_domain(cluster))
+    traits = [inventory.get("ip_family"), *(name for name in ("OpenShift", "SELinux") if inventory.get(name.lower()))]
+    if detected := ", ".join(filter(None, traits)):
+        output.out.print(f"Detected: {detected}")
+    for key, title in MIRRORS.items():
+        if cluster.get(key):
+            output.out.print(Text(f"{title}: {cluster[key]}"), soft_wrap=True)
     if cluster.get("app_domain"):
         output.out.print(Text(f"Domain of apps: {cluster['app_domain']}"))
     if cluster.get("log_link"):
         output.out.print(Text(f"Log link: {cluster['log_link']}"), soft_wrap=True)
+
+
+def _dns_domain(cluster: dict[str, Any]) -> str:
+    known = cluster.get("dns_domain") or (cluster["inventory"] or {}).get("dns_domain")
+    return f"DNS domain: {known or 'cluster.local (assumed)'}"
 
 
 def _lifetime(credential: dict[str, Any]) -> str:
@@ -173,18 +186,33 @@ def set_(
     app_issuer: Annotated[
         str | None, typer.Option(help="The ClusterIssuer of cert-manager for those URLs. Empty: plain HTTP.")
     ] = None,
+    image_mirror: Annotated[
+        str | None, typer.Option(help="The registry from which new services pull their images. Empty: none.")
+    ] = None,
+    pypi_mirror: Annotated[str | None, typer.Option(help="The URL that they use in place of PyPI.")] = None,
+    maven_mirror: Annotated[str | None, typer.Option(help="The same for Maven Central.")] = None,
+    dns_domain: Annotated[
+        str | None, typer.Option(help="The suffix of its Service names. Empty: as read from the cluster.")
+    ] = None,
 ) -> None:
     """Change the settings of a cluster."""
-    given = {"log_link": log_link, "app_domain": app_domain, "app_issuer": app_issuer}
+    given = {
+        "log_link": log_link, "app_domain": app_domain, "app_issuer": app_issuer, "image_mirror": image_mirror,
+        "pypi_mirror": pypi_mirror, "maven_mirror": maven_mirror, "dns_domain": dns_domain,
+    }  # fmt: skip
     if not (changes := {key: text for key, text in given.items() if text is not None}):
-        raise typer.BadParameter("Give --log-link, --app-domain or --app-issuer.")
+        raise typer.BadParameter("Give a setting, such as --app-domain, --image-mirror or --log-link.")
     client = connected()
     cluster, lines = client.save("PATCH", f"clusters/{client.cluster(name)['id']}/", changes), []
     if log_link is not None:
         lines.append(f"The logs of {name} link to {log_link}" if log_link else f"The logs of {name} link nowhere.")
-    if changes.keys() - {"log_link"}:
+    if changes.keys() & {"app_domain", "app_issuer"}:
         url = f"http{'s' if cluster['app_issuer'] else ''}://NAME.{cluster['app_domain']}"
         lines.append(f"New apps on {name} get {url if cluster['app_domain'] else 'no URL by themselves'}")
+    if dns_domain is not None:
+        lines.append(_dns_domain(cluster))
+    if mirrors := [f"{title}: {cluster[key] or 'none'}" for key, title in MIRRORS.items() if key in changes]:
+        lines += [*mirrors, "An existing service follows with: anywhere services change NAME --use-cluster-settings"]
     output.result(cluster, "\n".join(lines))
 
 

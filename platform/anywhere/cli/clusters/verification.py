@@ -25,8 +25,8 @@ def verify(
         typer.Option(help="A package to verify; can be repeated. By default postgresql, valkey and webapp."),
     ] = None,
     storage_class: Annotated[str, typer.Option(help="A storage class in place of the cluster's default.")] = "",
-    image_registry: Annotated[str, typer.Option(help="A mirror from which all images are pulled.")] = "",
-    pypi_mirror: Annotated[str, typer.Option(help="The URL of a mirror, for pods that fetch from PyPI.")] = "",
+    image_registry: Annotated[str, typer.Option(help="In place of the cluster's image mirror.")] = "",
+    pypi_mirror: Annotated[str, typer.Option(help="In place of the cluster's PyPI mirror.")] = "",
     maven_mirror: Annotated[str, typer.Option(help="The same for Maven Central.")] = "",
     version: Annotated[str, typer.Option(help="The version of the one package; by default its newest.")] = "",
     conformance: Annotated[

@@ -161,6 +161,9 @@ def change(
     set_files: SetFiles = None,
     bind: Binds = None,
     hook_timeout: HookTimeout = 0,
+    use_cluster_settings: Annotated[
+        bool, typer.Option("--use-cluster-settings", help="Take the cluster's current mirrors and SELinux setting.")
+    ] = False,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what would change.")] = False,
     wait: Wait = False,
     timeout: Timeout = 900,
@@ -181,6 +184,8 @@ def change(
         body["values"] = given
     if hook_timeout:
         body["hook_seconds"] = hook_timeout
+    if use_cluster_settings:
+        body["use_cluster_settings"] = True
     if not body:
         raise errors.nothing_to_change("--plan, --version, --bind, --hook-timeout, -f or --set")
     if plan:

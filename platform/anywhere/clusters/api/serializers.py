@@ -142,8 +142,15 @@ def is_log_link(value: str) -> None:
         raise serializers.ValidationError(problem)
 
 
+def _index_field(example: str) -> serializers.RegexField:
+    return serializers.RegexField(
+        r"^https?://[A-Za-z0-9][A-Za-z0-9.:_~/-]*$", required=False, allow_blank=True, max_length=300,
+        error_messages={"invalid": f"Enter a URL without a login, such as {example}."},
+    )  # fmt: skip
+
+
 class RenameIn(PartialIn):
-    """A cluster's new name, the URL template of its log store, or the domain of its apps; an empty text removes one."""
+    """A cluster's new name or settings; an empty text removes a setting."""
 
     name = serializers.CharField(required=False, validators=[is_name])
     log_link = serializers.CharField(required=False, allow_blank=True, max_length=2000, validators=[is_log_link])
@@ -155,6 +162,23 @@ class RenameIn(PartialIn):
         rf"^{DNS_LABEL}(\.{DNS_LABEL})*$", required=False, allow_blank=True, max_length=253,
         error_messages={"invalid": "Enter the name of a ClusterIssuer, such as letsencrypt."},
     )  # fmt: skip
+    dns_domain = serializers.RegexField(
+        rf"^{DNS_LABEL}(\.{DNS_LABEL})*$", required=False, allow_blank=True, max_length=180,
+        error_messages={"invalid": "Write it in lowercase, such as cluster.local."},
+    )  # fmt: skip
+    image_mirror = serializers.RegexField(
+        r"^[a-z0-9][a-z0-9.-]*(:[0-9]{1,5})?(/[a-z0-9][a-z0-9._-]*)*/?$", required=False, allow_blank=True,
+        max_length=253, error_messages={"invalid": "Write it without https://, such as registry.example.org/mirror."},
+    )  # fmt: skip
+    pypi_mirror = _index_field("https://pypi.example.org/simple")
+    maven_mirror = _index_field("https://maven.example.org/maven2")
+
+    def validate_image_mirror(self, text: str) -> str:
+        """Return the registry without a final slash; refuse a name that nodes would look for on Docker Hub."""
+        host = text.partition("/")[0]
+        if text and host != "localhost" and not {".", ":"} & set(host):
+            raise serializers.ValidationError("Begin with the registry's full host name, or with its name and port.")
+        return text.rstrip("/")
 
     def validate_app_domain(self, text: str) -> str:
         """Return the domain of a wildcard."""
@@ -379,6 +403,10 @@ class InventoryOut(Out):
     observed_at = serializers.DateTimeField()
     version = serializers.CharField()
     platform = serializers.CharField(allow_blank=True)
+    dns_domain = serializers.CharField(default="", allow_blank=True, help_text="Empty if the cluster does not tell.")
+    ip_family = serializers.CharField(default="", allow_blank=True, help_text="Of Services: IPv4, IPv6, or empty.")
+    openshift = serializers.BooleanField(default=False)
+    selinux = serializers.BooleanField(default=False, help_text="The system of a node comes with SELinux.")
     nodes = NodeOut(many=True)
     totals = TotalsOut(allow_null=True)
     largest_pod = LargestPodOut(allow_null=True)
@@ -457,6 +485,10 @@ class ClusterOut(Out):
     log_link = serializers.CharField(help_text="The address of an outside log store, with placeholders.")
     app_domain = serializers.CharField(allow_blank=True, help_text="The domain below which new apps get their names.")
     app_issuer = serializers.CharField(allow_blank=True, help_text="The ClusterIssuer of their certificates.")
+    dns_domain = serializers.CharField(allow_blank=True, help_text="Overrides the DNS domain of the inventory.")
+    image_mirror = serializers.CharField(allow_blank=True, help_text="The registry from which new services pull.")
+    pypi_mirror = serializers.CharField(allow_blank=True, help_text="What new services use in place of PyPI.")
+    maven_mirror = serializers.CharField(allow_blank=True, help_text="The same for Maven Central.")
     inventory = serializers.SerializerMethodField()
     services_count = serializers.IntegerField()
     shared = serializers.SerializerMethodField()

@@ -112,7 +112,7 @@ class ClusterDetail(ApiView):
 
     @extend_schema(operation_id="clusters_rename", request=shapes.RenameIn, responses=shapes.ClusterOut)
     def patch(self, request: ApiRequest, id: UUID) -> Response:
-        """Rename the cluster, or set the URL of its log store or the domain of its apps."""
+        """Rename the cluster, or set its log store, its domains or its mirrors. Existing services do not change."""
         cluster = access.get_cluster(request.user, id, to="change")
         return self._shown(actions.change(cluster, request.user, **self.read(shapes.RenameIn)))
 

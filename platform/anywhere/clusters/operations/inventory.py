@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
@@ -10,14 +11,18 @@ from uuid import UUID
 from django.utils import timezone
 
 from anywhere.clusters.models import Cluster
+from anywhere.clusters.rules import facts
 from anywhere.clusters.rules import inventory as rules
 from anywhere.kubernetes import kinds
-from anywhere.kubernetes.errors import Forbidden, NotFound
+from anywhere.kubernetes.errors import Forbidden, GatewayError, NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Ref
+from anywhere.kubernetes.objects import text_at
 
 EVERY_SECONDS = 300
 PAUSE = timedelta(seconds=5)  # debounces a burst of changes into one read
 METRICS, SNAPSHOTS = "metrics.k8s.io/", "snapshot.storage.k8s.io/"
+COREDNS = ("coredns", "rke2-coredns-rke2-coredns")  # the names of its ConfigMap in kube-system
+FROM_HOST = ("storage_classes", "ingress_classes", "dns_domain", "ip_family", "selinux")  # a guest may not read these
 Objects = list[dict[str, Any]]
 
 
@@ -61,16 +66,21 @@ def read(kubernetes: KubernetesGateway, namespace: str = "") -> dict[str, Any]:
     storage = reader.list_cluster_wide(kinds.collection("StorageClass"), "storage_classes")
     ingress = reader.list_cluster_wide(kinds.collection("IngressClass"), "ingress_classes")
     known = _versions(kubernetes)
+    services = reader.list_namespaced(kinds.collection("Service"), "services") or []
     return {
         "version": version.lstrip("v"),
         "platform": rules.platform(raw_nodes or [], version),
+        "dns_domain": _dns_domain(reader),
+        "ip_family": facts.ip_family(services),
+        "openshift": any(one.startswith(facts.OPENSHIFT_API) for one in known or ()),
+        "selinux": facts.has_selinux(raw_nodes or []),
         "nodes": nodes,
         "totals": None if nodes is None else rules.totals(nodes),
         "largest_pod": None if nodes is None else rules.largest_pod(nodes),
         "storage_classes": None if storage is None else rules.storage_classes(storage),
         "ingress_classes": None if ingress is None else rules.ingress_classes(ingress),
         "gateways": _gateways(reader, known),
-        "load_balancer": rules.load_balancer(reader.list_namespaced(kinds.collection("Service"), "services") or []),
+        "load_balancer": rules.load_balancer(services),
         "metrics_api": None if known is None else any(one.startswith(METRICS) for one in known),
         "snapshots": None if known is None else any(one.startswith(SNAPSHOTS) for one in known),
         "namespaces": _namespaces(reader),
@@ -80,6 +90,20 @@ def read(kubernetes: KubernetesGateway, namespace: str = "") -> dict[str, Any]:
         ),
         "unseen": reader.unseen,
     }
+
+
+def _dns_domain(reader: InventoryReader) -> str:
+    """Return the domain that CoreDNS serves, else the one in the issuer of tokens; "" if neither tells."""
+    for name in () if reader.namespace else COREDNS:
+        with suppress(Forbidden):
+            settings = reader.kubernetes.find(Ref.named("ConfigMap", name, "kube-system"))
+            if domain := facts.domain_in_corefile(text_at(settings, "data", "Corefile")):
+                return domain
+    try:  # every service account may read this
+        discovery = reader.kubernetes.request("GET", "/.well-known/openid-configuration")
+    except GatewayError:  # a proxy in front of the API server may answer with anything
+        return ""
+    return facts.domain_in_issuer(text_at(discovery, "issuer"))
 
 
 def _gateways(reader: InventoryReader, known: Sequence[str] | None) -> list[dict[str, Any]]:
@@ -120,9 +144,11 @@ def save(
 ) -> None:
     """Save the document as the cluster's inventory, with the current time."""
     now = now or timezone.now()
-    if cluster.host and cluster.host.inventory:  # a guest may use the classes, but not list them
-        classes = {key: cluster.host.inventory.get(key) for key in ("storage_classes", "ingress_classes")}
-        document = {**document, **classes, "unseen": [key for key in document["unseen"] if classes.get(key) is None]}
+    if cluster.host and cluster.host.inventory:
+        taken = {key: cluster.host.inventory[key] for key in FROM_HOST if key in cluster.host.inventory}
+        document = {**document, **taken, "unseen": [key for key in document["unseen"] if taken.get(key) is None]}
+    if not document.get("dns_domain") and (learnt := (cluster.inventory or {}).get("dns_domain")):
+        document = {**document, "dns_domain": learnt}  # one failed request must not give new services another one
     Cluster.objects.filter(pk=cluster.pk).update(
         inventory=document, inventory_at=now, inventory_due_at=now + timedelta(seconds=due_in_seconds)
     )

@@ -82,7 +82,7 @@ def refresh_inventory(cluster_id: UUID, now: datetime | None = None) -> bool:
     """Read a cluster's inventory if it is due, and return whether that worked."""
     moment = now or timezone.now()
     due = _due_inventories(moment).filter(pk=cluster_id)
-    cluster = due.defer("inventory").first()
+    cluster = due.first()
     seconds = inventory.EVERY_SECONDS - random.uniform(0, JITTER_SECONDS)  # noqa: S311 - no secret
     if cluster is None or not due.update(inventory_due_at=moment + timedelta(seconds=seconds)):
         return False

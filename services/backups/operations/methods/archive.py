@@ -187,7 +187,7 @@ def _before_restore(run: Run, gateways: Gateways, service: Service, source: Serv
 def _apply_secret(gateways: Gateways, service: Service, source_folder: str) -> None:
     storage, ref = selectors.storage_of(service), _secret(service)
     folders = {"key": _folder(service), "restore-key": source_folder}
-    network = network_variables(service.organization_id)
+    network = network_variables(service.organization_id, service.cluster_facts)
     if not archives.is_proxied(storage.endpoint, network.get("no_proxy", "")):
         network.pop("https_proxy", None)
     entries = {

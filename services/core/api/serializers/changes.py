@@ -28,6 +28,9 @@ class ChangeIn(In):
     version = serializers.CharField(required=False, max_length=60)
     sizes = serializers.ChoiceField(choices=[sizes.KEEP, sizes.PLAN], default=sizes.KEEP, help_text=SIZES)
     hook_seconds = hook_seconds_field()
+    use_cluster_settings = serializers.BooleanField(
+        required=False, help_text="Take the cluster's current mirrors and SELinux setting. Pods may restart."
+    )
 
 
 def _domain() -> DomainIn:
@@ -166,6 +169,8 @@ class ValuesOut(Out):
 
     values = serializers.DictField()
     merged_yaml = serializers.CharField()
+    cluster_values = serializers.DictField(help_text="What it has taken from its cluster; `values` override these.")
+    has_outdated_cluster_settings = serializers.BooleanField(help_text="`use_cluster_settings` would change it.")
     defaults = serializers.DictField()
     schema = serializers.DictField()
     version = serializers.CharField()

@@ -359,6 +359,7 @@ def save_revision(run: Run, service: Service, status: str = "current") -> Revisi
         version=service.version,
         plan=service.plan,
         values=service.values,
+        cluster_facts=service.cluster_facts,
         scaled=service.scaled,
         status=status,
         kind=run.operation.kind,

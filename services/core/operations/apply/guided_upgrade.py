@@ -125,7 +125,7 @@ def _former_choice(run: Run, service: Service, conversion: Conversion) -> Choice
 def _undo(run: Run, gateways: Gateways, service: Service, conversion: Conversion, former: Choice) -> None:
     whole = desired_release.build(
         name=service.name, namespace=service.namespace, version=former.version, plan=former.plan,
-        values=former.values, secrets=former.secrets, owner=str(service.pk),
+        values=former.values, secrets=former.secrets, facts=former.facts_for(service), owner=str(service.pk),
     )  # fmt: skip
     parts = [("undo", f"Return to {conversion.source}", whole)]
     if run.is_done("convert-apply") and with_values(whole.merged, conversion.during) != whole.merged:

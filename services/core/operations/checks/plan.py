@@ -106,11 +106,11 @@ def _compare_part(run: Run, request: dict[str, Any]) -> Comparison:
     service = Service.objects.select_related("cluster", "version", "package").get(pk=request["service"])
     version = Version.objects.get(pk=request["version"])
     run.secrets |= service.secret_texts | found_secrets.texts_of(request["secrets"].values())
+    choice = Choice(version, request["plan"], request["values"], request["secrets"], (), request.get("cluster_facts"))
     after = desired_release.build(
-        name=service.name, namespace=service.namespace, version=version, plan=request["plan"],
-        values=request["values"], secrets=request["secrets"], owner=str(service.pk),
+        name=service.name, namespace=service.namespace, version=version, plan=choice.plan, values=choice.values,
+        secrets=choice.secrets, facts=choice.facts_for(service), owner=str(service.pk),
     )  # fmt: skip
-    choice = Choice(version, request["plan"], request["values"], request["secrets"])
     if refused := service_choices.guard_problems(service, choice):
         return Comparison([], refused)
     if previews.is_withheld(service.cluster, run.operation.requested_by, version, after.values, service):

@@ -13,7 +13,7 @@ from anywhere.clusters.gateways import Gateways
 from anywhere.clusters.models import Cluster, ClusterState
 from anywhere.clusters.rules import grants
 from anywhere.clusters.rules.findings import Finding
-from anywhere.clusters.selectors import portal_account
+from anywhere.clusters.selectors import facts_of, portal_account
 from anywhere.helm import release_size
 from anywhere.helm.errors import InvalidChart, PortalBusy
 from anywhere.helm.gateway import ReleaseRequest
@@ -35,7 +35,7 @@ from services.core.operations.release import binding_copies, definitions, desire
 from services.core.operations.release.desired_release import DesiredRelease
 from services.core.operations.release.rendering import RenderedRelease, render, render_with_permissions
 from services.core.rules import names
-from services.core.rules.checks import admission, demands, preflight_findings
+from services.core.rules.checks import admission, cluster_fit, demands, preflight_findings
 from services.core.rules.checks import preflight as rules
 from services.core.rules.checks.admission import DryRunResult
 from services.core.rules.checks.preflight import Facts, Part
@@ -123,7 +123,7 @@ def findings(
     found += ingress_checks.findings(gateways.kubernetes, objects, wanted.namespace)
     found += change_checks.findings(owner, wanted, gateways, objects) if upgrade and owner else []
     found += _remarks(wanted, objects, upgrade)
-    found += [] if upgrade else _refusals(cluster, [wanted])
+    found += [] if upgrade else _refusals(cluster, [wanted]) + _misfits(cluster, wanted, objects)
     found += preflight_findings.downloads(wanted.version.definition, wanted.merged)
     found += [] if owner else missing_prerequisites(cluster, [wanted])
     return [*found, *binding_copies.findings(cluster, gateways, wanted), *_record_size_findings(wanted, objects)]
@@ -138,6 +138,12 @@ def _refusals(cluster: Cluster, releases: Sequence[DesiredRelease]) -> list[Find
     packages, called = [wanted.version.package for wanted in releases], [wanted.release for wanted in releases]
     refusals = (find(cluster, packages, called) for find in extensions.INSTALL_REFUSALS)
     return [Finding("error", error.code, error.title, error.detail) for error in refusals if error]
+
+
+def _misfits(cluster: Cluster, wanted: DesiredRelease, objects: Sequence[Object]) -> list[Finding]:
+    """Return what the cluster's facts say against a new release."""
+    facts = {**facts_of(cluster), "ipv6": (cluster.inventory or {}).get("ip_family") == "IPv6"}
+    return cluster_fit.findings(wanted.version.definition, wanted.merged, objects, facts)
 
 
 def _remarks(wanted: DesiredRelease, objects: Sequence[Object], upgrade: bool = False) -> list[Finding]:
@@ -219,7 +225,7 @@ def findings_for_stack(
     remarks = [
         replace(one, title=f"{title}: {one.title}")
         for title, wanted, objects in parts
-        for one in _remarks(wanted, objects)
+        for one in (*_remarks(wanted, objects), *_misfits(cluster, wanted, objects))
     ]
     releases = [wanted for _, wanted, _ in parts]
     found += _refusals(cluster, releases) + missing_prerequisites(cluster, releases)
@@ -295,32 +301,29 @@ def preflight(run: Run) -> None:
     With `parts`, the members of a stack, the result covers all members together.
     """
     requested = run.input
-    parts = [
-        (part.get("title", ""), _desired_release(run, requested, part))
-        for part in requested.get("parts") or [requested]
-    ]
-    clusters = Cluster.objects.filter(pk__in=requested["clusters"]).order_by("name")
+    clusters = list(Cluster.objects.filter(pk__in=requested["clusters"]).select_related("host").order_by("name"))
+    releases = [_releases_by_cluster(run, requested, part, clusters) for part in requested.get("parts") or [requested]]
     with run.step("check"), ContextPool(CLUSTERS_AT_ONCE) as pool:
-        run.result = {
-            "clusters": list(pool.map(lambda c: _cluster_result(run, c, _for_cluster(requested, c, parts)), clusters))
-        }
+        results = pool.map(lambda cluster: _cluster_result(run, cluster, [of[cluster] for of in releases]), clusters)
+        run.result = {"clusters": list(results)}
 
 
-def _for_cluster(requested: Mapping[str, Any], cluster: Cluster, parts: Parts) -> Parts:
-    if not requested.get("any_namespace") or cluster.access_mode != "namespace":
-        return parts
-    return [(title, replace(wanted, namespace=cluster.namespace)) for title, wanted in parts]
-
-
-def _desired_release(run: Run, requested: Mapping[str, Any], part: Mapping[str, Any]) -> DesiredRelease:
+def _releases_by_cluster(
+    run: Run, requested: Mapping[str, Any], part: Mapping[str, Any], clusters: Sequence[Cluster]
+) -> dict[Cluster, tuple[str, DesiredRelease]]:
+    """Return the title of a part and its release, as each cluster would get it."""
     version = Version.objects.select_related("package__provider").get(pk=part["version"])
     secrets = {**part.get("secrets", {})}
     made = desired_release.generate_missing(version, part["plan"], part["values"], secrets)
     run.secrets |= found_secrets.texts_of([*secrets.values(), *made.values()])
-    return desired_release.build(
-        name=part["name"], namespace=requested["namespace"], version=version, plan=part["plan"],
-        values=part["values"], secrets={**secrets, **made},
-    )  # fmt: skip
+    releases = {}
+    for cluster in clusters:
+        is_confined = requested.get("any_namespace") and cluster.access_mode == "namespace"
+        releases[cluster] = part.get("title", ""), desired_release.build(
+            name=part["name"], namespace=cluster.namespace if is_confined else requested["namespace"], version=version,
+            plan=part["plan"], values=part["values"], secrets={**secrets, **made}, facts=facts_of(cluster),
+        )  # fmt: skip
+    return releases
 
 
 def _cluster_result(run: Run, cluster: Cluster, parts: Parts) -> dict[str, Any]:

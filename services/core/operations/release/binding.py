@@ -17,6 +17,7 @@ from services.core.models import Service
 from services.core.operations.release.uninstall_scope import RELEASE_NAME_ANNOTATION
 from services.core.rules.network import connection
 from services.core.rules.network.protocols import usual_login
+from services.core.selectors.effective_values import dns_domain
 
 
 def read(service: Service, gateways: Gateways, manifest: Sequence[Mapping[str, Any]], revision: int) -> dict[str, Any]:
@@ -41,7 +42,7 @@ def _read(service: Service, gateways: Gateways, manifest: Sequence[Mapping[str, 
     node = _node_address(gateways) if connection.uses_node_ports(live) else ""
     if definition.get("derived") and not definition.get("binding"):
         return _found_by_rules(service, gateways, live, node, revision)
-    endpoints = connection.endpoints(definition, live, service.name, service.namespace, node)
+    endpoints = connection.endpoints(definition, live, service.name, service.namespace, node, dns_domain(service))
     secret = connection.binding_secret(definition, service.name)
     keys: list[str] = []
     facts: dict[str, str] = {}
@@ -62,7 +63,9 @@ def _found_by_rules(
     """Return the binding of a chart that declares none, with `access`: the detected endpoint and login location."""
     explanation = gateways.helm.explanation(service.name, service.namespace, revision)
     access = find_access(explanation.own, explanation.of_subcharts, explanation.notes)
-    points = connection.endpoints(service.version.definition, live, service.name, service.namespace, node)
+    points = connection.endpoints(
+        service.version.definition, live, service.name, service.namespace, node, dns_domain(service)
+    )
     login, facts = _checked_login(service, gateways, access.login)
     if login:
         usual = usual_login(access.type)

@@ -103,7 +103,7 @@ def _applied_definitions(service: Service, gateways: Gateways) -> dict[str, Obje
         return {}
     applied = desired_release.build(
         name=service.name, namespace=service.namespace, version=last.version, plan=last.plan, values=last.values,
-        secrets=last.secrets or {},
+        secrets=last.secrets or {}, facts=last.cluster_facts,
     )  # fmt: skip
     try:
         return {obj["metadata"]["name"]: obj for obj in _definitions(service.cluster, gateways, applied.request())}

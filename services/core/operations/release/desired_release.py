@@ -28,6 +28,7 @@ from services.core import extensions
 from services.core.models import Service
 from services.core.rules.values import found_secrets
 from services.core.rules.values.authority import new_authority
+from services.core.rules.values.cluster_layer import ClusterFacts
 from services.core.selectors import effective_values
 
 _ALPHABET = string.ascii_letters + string.digits
@@ -37,7 +38,7 @@ SEED_LENGTH = 48  # a seed needs more entropy than each secret derived from it
 
 @dataclass(frozen=True)
 class DesiredRelease:
-    """A desired release. `values` go to Helm (plan, user values and secrets); `merged` also has chart defaults."""
+    """A desired release. `values` go to Helm (cluster, plan, user values, secrets); `merged` adds chart defaults."""
 
     release: str
     namespace: str
@@ -79,11 +80,13 @@ def build(
     plan: str,
     values: Mapping[str, Any],
     secrets: Mapping[str, str],
+    facts: ClusterFacts,
     owner: str = "",
 ) -> DesiredRelease:
-    """Return the release for these choices: values layered chart < plan < user < features, with the secrets."""
-    above = [effective_values.plan_values(version, plan), insert_secrets(values, secrets)]
-    merged = effective_values.merged(version, plan, above[1])
+    """Return the release for these choices: values layered chart < cluster < plan < user < features, with secrets."""
+    own = insert_secrets(values, secrets)
+    above = [effective_values.cluster_values(version, own, facts), effective_values.plan_values(version, plan), own]
+    merged = effective_values.merged(version, plan, own, facts)
     added = [layer for add in extensions.ADDED_VALUES if owner and (layer := add(owner, version, merged))]
     return DesiredRelease(
         release=name,
@@ -107,6 +110,7 @@ def of_service(service: Service) -> DesiredRelease:
         plan=service.plan,
         values=service.values,
         secrets=service.secrets or {},
+        facts=service.cluster_facts,
         owner=str(service.pk),
     )
 

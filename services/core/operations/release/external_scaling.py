@@ -124,7 +124,7 @@ def _previous_replicas(gateways: Gateways, service: Service) -> dict[Workload, A
         return {}
     was = desired_release.build(
         name=service.name, namespace=service.namespace, version=before.version, plan=before.plan,
-        values=before.values, secrets=before.secrets or {},
+        values=before.values, secrets=before.secrets or {}, facts=before.cluster_facts,
     )  # fmt: skip
     objects = template(service.cluster, gateways, was.request())
     return {_key(obj): _replicas(obj) for obj in objects if _key(obj)[0] in SCALABLE}

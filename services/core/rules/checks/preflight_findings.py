@@ -8,6 +8,7 @@ from typing import Any
 
 from anywhere.clusters.rules.findings import Finding
 from catalog.rules.values import find
+from services.core.rules.values.cluster_layer import INDEXES, REGISTRY
 from services.core.rules.values.conditions import in_force
 
 _OTHER_CLUSTER = "Check the cluster's page, or choose another cluster."
@@ -463,11 +464,55 @@ def subcharts_missing(objects: Sequence[str]) -> Finding:
 
 def downloads(definition: Mapping[str, Any], values: Mapping[str, Any]) -> list[Finding]:
     """Return what the pods fetch besides their images: a warning where a mirror hints at a cluster without internet."""
-    level = "warning" if find(values, "global.imageRegistry") else "note"
     return [
         Finding(
-            level, "preflight.downloads", f"Its pods have to reach {find(values, one['path'])}", one["text"],
-            f"If they cannot, set {one['path']} to a mirror.", one["path"],
+            "warning" if find(values, REGISTRY) and address in INDEXES.values() else "note", "preflight.downloads",
+            f"Its pods have to reach {address}", one["text"],
+            f"If they cannot, give the cluster a mirror, or set {one['path']}.", one["path"],
         )
         for one in in_force(definition.get("requires", {}).get("downloads"), values)
+        for address in [find(values, one["path"])]
     ]  # fmt: skip
+
+
+def unsupported_cluster(kind: str, reason: str, fix: str) -> Finding:
+    """Return the finding of a package that cannot work, with these values, on a kind of cluster."""
+    return Finding(
+        "error", "preflight.unsupported_cluster", f"It does not work on {kind}", reason,
+        fix or "Choose another cluster.",
+    )  # fmt: skip
+
+
+def ipv6_services() -> Finding:
+    """Return the finding of a cluster with IPv6, for a package that says nothing against it."""
+    return Finding(
+        "note", "preflight.ipv6", "The cluster's Services have IPv6 addresses",
+        "A server that listens only on 0.0.0.0 gets no requests here.", "Let your own apps listen on [::].",
+    )  # fmt: skip
+
+
+def other_dns_domain(given: str, of_cluster: str) -> Finding:
+    """Return the finding of a release whose addresses are not in the cluster's domain."""
+    return Finding(
+        "warning", "preflight.dns_domain", f"The cluster's DNS domain is {of_cluster}",
+        f"The service's addresses end in {given}, and may not resolve.",
+        "Remove clusterDomain from the values, or correct the cluster's DNS domain.", "clusterDomain",
+    )  # fmt: skip
+
+
+def images_not_mirrored(images: Sequence[str], mirror: str) -> Finding:
+    """Return the finding of images that the cluster's mirror does not replace."""
+    return Finding(
+        "warning", "preflight.not_mirrored", f"Not every image is pulled from {mirror}",
+        f"The nodes have to reach {', '.join(images)}.", "If they cannot, name the mirror in these images' values.",
+    )  # fmt: skip
+
+
+def selinux_level_missing(workloads: Sequence[str]) -> Finding:
+    """Return the finding of pods with volumes, each of which would get a random SELinux level."""
+    return Finding(
+        "warning", "preflight.selinux", "A backup can lock it out of its volumes",
+        f"The pods of {', '.join(workloads)} have no SELinux level. Where nodes enforce SELinux, a second pod that "
+        "mounts their volume relabels it.",
+        "Set seLinuxOptions.level in the pods' security context, such as s0:c100,c200. Backups take the same.",
+    )  # fmt: skip

@@ -10,6 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from pprint import pformat
 from typing import Any
 
+from anywhere.clusters.rules.facts import DEFAULT_DOMAIN
 from anywhere.kubernetes.objects import is_condition_true
 from anywhere.lib.addresses import host_in_url
 from catalog.rules import config_files
@@ -30,7 +31,12 @@ def expand(text: str, facts: Mapping[str, str]) -> str:
 
 
 def endpoints(
-    definition: Mapping[str, Any], objects: Sequence[Object], release: str, namespace: str, node: str = ""
+    definition: Mapping[str, Any],
+    objects: Sequence[Object],
+    release: str,
+    namespace: str,
+    node: str = "",
+    domain: str = DEFAULT_DOMAIN,
 ) -> list[dict]:
     """Return a service's [{name, host, port, scope, protocol}], from its package and from its actual objects.
 
@@ -38,7 +44,8 @@ def endpoints(
     add addresses outside the cluster.
     """
     services = {o["metadata"]["name"]: o for o in objects if o.get("kind") == "Service"}
-    found = _declared(definition, services, release, namespace) or _discovered(services, namespace)
+    suffix = f"{namespace}.svc.{domain}"
+    found = _declared(definition, services, release, suffix) or _discovered(services, suffix)
     return found + _node_ports(services, node) + addresses(objects)
 
 
@@ -58,13 +65,7 @@ def current(points: Sequence[Mapping[str, Any]], seen: Sequence[Mapping[str, Any
     return [dict(point) for point in points if not point.get("given")] + [dict(point) for point in seen]
 
 
-def _host(service: str, namespace: str) -> str:
-    return f"{service}.{namespace}.svc.cluster.local"
-
-
-def _declared(
-    definition: Mapping[str, Any], services: Mapping[str, Object], release: str, namespace: str
-) -> list[dict]:
+def _declared(definition: Mapping[str, Any], services: Mapping[str, Object], release: str, suffix: str) -> list[dict]:
     found = []
     for entry in definition.get("endpoints") or []:
         name = expand(str(entry.get("service", "")), {"fullname": release, "release": release})
@@ -72,7 +73,7 @@ def _declared(
             found.append(
                 {
                     "name": entry["name"],
-                    "host": _host(name, namespace),
+                    "host": f"{name}.{suffix}",
                     "port": int(entry["port"]),
                     "scope": entry.get("scope", "inside"),
                     "protocol": entry.get("protocol", "tcp"),
@@ -82,7 +83,7 @@ def _declared(
     return found
 
 
-def _discovered(services: Mapping[str, Object], namespace: str) -> list[dict]:
+def _discovered(services: Mapping[str, Object], suffix: str) -> list[dict]:
     found = []
     for name, service in services.items():
         if (service.get("spec") or {}).get("clusterIP") == "None":
@@ -91,7 +92,7 @@ def _discovered(services: Mapping[str, Object], namespace: str) -> list[dict]:
             found.append(
                 {
                     "name": port.get("name") or str(port["port"]),
-                    "host": _host(name, namespace),
+                    "host": f"{name}.{suffix}",
                     "port": int(port["port"]),
                     "scope": "inside",
                     "protocol": str(port.get("appProtocol") or "tcp").lower(),

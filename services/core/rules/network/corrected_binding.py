@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from anywhere.clusters.rules.facts import DEFAULT_DOMAIN
 from catalog.rules.reach import names
 
 
@@ -40,7 +41,8 @@ def _main(
     service = next((name for name in services if name in there), services[0])
     port, protocol = address["port"], address.get("protocol") or "tcp"
     same = next((p for p in points if _is_same(p, {"scope": "inside", "service": service, "port": port})), None)
-    host = f"{service}.{namespace}.svc.cluster.local"
+    domain = next((point["host"].partition(f".{namespace}.svc.")[2] for point in there.values()), "")
+    host = f"{service}.{namespace}.svc.{domain or DEFAULT_DOMAIN}"
     new = {"name": str(port), "host": host, "port": port, "scope": "inside", "service": service}
     return {**(same or new), "protocol": protocol}
 

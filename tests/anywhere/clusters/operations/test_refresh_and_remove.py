@@ -42,6 +42,21 @@ def test_a_refresh_reads_what_has_changed(registered, alice, carry_out, fake):
     assert "fresh" in [one["name"] for one in registered.inventory["namespaces"]]
 
 
+def test_the_dns_domain_is_that_of_coredns_else_of_the_issuer_and_is_not_forgotten(registered, alice, carry_out, fake):
+    def refreshed() -> str:
+        carry_out(actions.request_refresh(registered, alice))
+        return Cluster.objects.get().inventory["dns_domain"]
+
+    assert refreshed() == ""
+    fake.issuer = "https://kubernetes.default.svc.issued.test"
+    assert refreshed() == "issued.test"
+    fake.issuer = ""
+    assert refreshed() == "issued.test"
+    fake.issuer, meta = "https://kubernetes.default.svc.cluster.local", {"name": "coredns", "namespace": "kube-system"}
+    fake.put({"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta, "data": {"Corefile": "kubernetes k8s.test"}})
+    assert refreshed() == "k8s.test"
+
+
 def test_a_gateway_is_found_before_the_kinds_of_the_cluster_are_read_again(registered, alice, carry_out, fake):
     api = "gateway.networking.k8s.io/v1"
     fake.put({"apiVersion": api, "kind": "Gateway", "metadata": {"name": "web", "namespace": "infra"}})

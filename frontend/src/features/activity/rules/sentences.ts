@@ -200,6 +200,11 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'cluster.replace_credential': () => `Started replacing the credential of ${it}`,
   'cluster.set_app_domain': (d) =>
     `Set the domain of apps on ${it} to ${d.app_domain || 'none'}${part(', with certificates of ', d.app_issuer)}`,
+  'cluster.set_dns_domain': (d) => `Set the DNS domain of ${it} to ${d.domain || 'the detected one'}`,
+  'cluster.set_mirrors': (d) => {
+    const mirrors = [d.image_mirror, d.pypi_mirror, d.maven_mirror].filter(Boolean)
+    return `Set the mirrors of ${it} to ${mirrors.join(', ') || 'none'}`
+  },
   'cluster.set_log_link': (d) => (d.log_link ? `Linked a log store to ${it}` : `Unlinked the log store of ${it}`),
   'cluster.monitoring': (d) =>
     d.prometheus ? `Chose an existing Prometheus for ${it}` : `Stopped using an existing Prometheus for ${it}`,

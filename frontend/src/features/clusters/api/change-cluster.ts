@@ -1,9 +1,10 @@
-/** Changes a cluster's name, log store URL, or the domain of its apps. */
+/** Changes a cluster's name, or one of its settings that is a text. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import type { Cluster } from '../../../api/types'
 import { saveForm } from '../../../lib/save-form'
 
-export type ClusterText = 'name' | 'log_link' | 'app_domain' | 'app_issuer'
+type Mirror = 'image_mirror' | 'pypi_mirror' | 'maven_mirror'
+export type ClusterText = 'name' | 'log_link' | 'app_domain' | 'app_issuer' | 'dns_domain' | Mirror
 
 export function useChangeCluster(opened: Cluster, field: ClusterText) {
   const queryClient = useQueryClient()

@@ -84,9 +84,9 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
         {field('packages', 'Packages', 'Names from the catalogue. For webapp, a small app is built and deployed.')}
         {packages.length === 1 && field('version', 'Version', 'Empty: the newest.')}
         {field('storage_class', 'Storage class', 'Empty: the default of the cluster.')}
-        {field('image_registry', 'Image mirror', 'Empty: the public registries.')}
-        {field('pypi_mirror', 'PyPI mirror', 'For packages whose pods fetch from PyPI. Empty: pypi.org.')}
-        {field('maven_mirror', 'Maven mirror', 'Empty: Maven Central.')}
+        {field('image_registry', 'Image mirror', 'Empty: as set for the cluster.')}
+        {field('pypi_mirror', 'PyPI mirror', 'Empty: as set for the cluster.')}
+        {field('maven_mirror', 'Maven mirror', 'Empty: as set for the cluster.')}
         {option(
           'conformance',
           'Run the conformance suite',

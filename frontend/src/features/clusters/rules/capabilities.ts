@@ -57,5 +57,9 @@ export function capabilities(inventory: ClusterInventory): Capability[] {
       ? { able: true, text: `${gpus} GPU`, detail: '' }
       : { able: false, text: clusterTexts.noGpu, detail: clusterTexts.withoutGpu },
   )
+  if (inventory.ip_family === 'IPv6')
+    list.push({ able: false, text: 'No IPv4 for Services', detail: 'Packages that need it are refused' })
+  if (inventory.openshift) list.push({ able: true, text: 'OpenShift', detail: 'It assigns the user IDs of pods' })
+  else if (inventory.selinux) list.push({ able: true, text: 'SELinux', detail: 'One level for each namespace' })
   return list
 }

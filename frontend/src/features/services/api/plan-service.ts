@@ -13,6 +13,7 @@ export interface PlanRequest {
   component?: string
   /** Shares the service under a domain; null stops sharing. */
   domain?: DomainRequest | null
+  use_cluster_settings?: boolean
   /** The values are a merge patch. */
   merge?: boolean
 }

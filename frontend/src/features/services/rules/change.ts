@@ -21,6 +21,7 @@ export interface ChangeRequest {
   version?: string
   /** Shares the service under a domain; null stops sharing. */
   domain?: DomainRequest | null
+  use_cluster_settings?: boolean
   /** The values are a merge patch; otherwise they replace all values. */
   merge?: boolean
 }

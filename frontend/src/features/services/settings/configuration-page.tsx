@@ -14,6 +14,7 @@ import { useMayChange } from '../../../lib/session'
 import { customValues } from '../rules/custom-values'
 import { useDialog } from '../use-dialog'
 import { useService } from '../use-service'
+import { ClusterValuesCard } from './cluster-values-card'
 
 /** The form is large, so it is lazy-loaded. */
 const ChangeForm = lazy(() => import('../components/change-form').then((module) => ({ default: module.ChangeForm })))
@@ -78,11 +79,12 @@ export function ConfigurationPage(): ReactElement {
                   )}
                 </div>
               </section>
+              <ClusterValuesCard service={service} org={org} values={values} />
               <details className="card">
                 <summary className="pad">
                   <Icon name="right" className="chev" />
                   <h2>Everything</h2>
-                  <span className="faint small">defaults, plan and custom values; secrets are masked</span>
+                  <span className="faint small">defaults, cluster, plan and custom values; secrets are masked</span>
                 </summary>
                 <div className="pad" style={{ paddingTop: 0 }}>
                   <CodeBlock text={values.merged_yaml} label="all values" />
