@@ -1,4 +1,5 @@
-# Every image that a chart, a stack, the agent, the Dockerfile or docker-compose.yml names. `make check-images` asks the registries.
+# Every image that a chart, a stack, the agent, the Dockerfile or docker-compose.yml names. `make check-images` asks the registries,
+# and `anywhere catalog downloads` prints the images of a package from here.
 #
 #   used_by         charts and other users; a chart's first entry is its server, whose tags are the versions that it offers
 #   published       where the image's own project lists or pushes it

@@ -30,6 +30,15 @@ def stacks(root: Path) -> list[Path]:
     return sorted((root / "stacks").glob("*.yaml"))
 
 
+def images(root: Path) -> dict[str, set[str]]:
+    """Return the images of images.yaml by who uses them: a chart, a stack, `backups` or `builds`."""
+    found: dict[str, set[str]] = {}
+    for entry in yaml.safe_load((root / "images.yaml").read_text())["images"]:
+        for user in entry["used_by"]:
+            found.setdefault(user, set()).update(f"{entry['image']}:{tag}" for tag in entry["tags"])
+    return found
+
+
 def pack_stack(file: Path) -> bytes:
     """Return a stack file as it is published: the files of a folder STACK/MEMBER beside it are that member's source."""
     stack, folder = read_stack(file.read_bytes(), file.name), file.with_suffix("")

@@ -17,7 +17,6 @@ plans:
   - {name: large, title: Large, summary: "Autoscales from two to ten replicas per version, four cores and 8 GiB each.", values: plans/large.yaml}
 requires:
   kubernetes: ">=1.29.0-0"
-  images: ["docker.io/library/python:3.13"]
   downloads:
     - path: pip.index
       text: An MLflow model without an image fetches KServe, its own requirements and their dependencies at each start.

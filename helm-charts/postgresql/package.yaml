@@ -25,9 +25,6 @@ requires:
       path: patroni.index
       text: Each new server fetches Patroni, and does not start without it. That holds for a restore too.
       lists: [files/requirements.txt]
-  images:
-    - ghcr.io/cloudnative-pg/postgis:18.7-3.7.0-standard-trixie
-    - ghcr.io/cloudnative-pg/postgis:17.12-3.7.0-standard-trixie
 creates:
   - 1 StatefulSet with a pod for each server
   - 1 volume per pod, which is kept when the service is uninstalled

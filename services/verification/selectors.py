@@ -8,9 +8,11 @@ from dataclasses import asdict
 from typing import Any
 
 from anywhere.accounts.models import User
+from anywhere.lib.installation import ROOT
 from catalog import access as catalog
+from catalog.charts import bundled
 from catalog.models import PackageKind, Version
-from catalog.references import BUNDLED
+from catalog.references import BUNDLED, PORTAL
 from catalog.rules.archive import scan
 from catalog.selectors import chart_path
 from services.builds.rules.runtimes import mirrored
@@ -23,15 +25,16 @@ from services.verification.rules.downloads import Download
 def downloads(user: User, references: Sequence[str], mirror: str) -> list[dict[str, Any]]:
     """Return what the newest versions of packages, by default the bundled ones, fetch; each with who needs it."""
     packages = [catalog.get_package(user, reference) for reference in set(references)]
+    listed = bundled.images(ROOT / "helm-charts")
     users: dict[Download, set[str]] = defaultdict(set)
     for package in packages or catalog.visible_packages(user).filter(BUNDLED, is_offered=True):
         version = catalog.get_offered(user, package)
         for chart, values in _charts(version):
-            for download in _of_chart(chart, values):
+            for download in (*_images(chart, values, listed), *_files(chart)):
                 users[download].add(package.name)
-            for image in rules.of_builds() if "build" in chart.definition else ():
+            for image in rules.of_builds() | listed["builds"] if "build" in chart.definition else ():
                 users[Download("image", image)].add("builds")
-    for image in rules.of_backups():
+    for image in listed["backups"]:
         users[Download("image", image)].add("backups")
     return [
         {
@@ -55,14 +58,19 @@ def _charts(version: Version) -> Iterator[tuple[Version, Mapping[str, Any]]]:
             yield chart, member.get("values") or {}
 
 
-def _of_chart(version: Version, own: Mapping[str, Any]) -> Iterator[Download]:
-    requires = version.definition.get("requires", {})
+def _images(version: Version, own: Mapping[str, Any], listed: Mapping[str, set[str]]) -> list[Download]:
+    """Return the images that a chart's values name. Bundled charts compose some tags, so theirs are `listed`."""
     offered = offered_versions("serverVersion", version.schema, version.values) or [version.app_version]
-    images = set(requires.get("images", ()))
-    for plan in [plan["name"] for plan in version.plans] or [""]:
-        images |= rules.images(merged(version, plan, own), list(filter(None, offered)))
-    yield from (Download("image", image) for image in images)
-    if entries := requires.get("downloads"):
+    tags = list(filter(None, offered))
+    plans = [plan["name"] for plan in version.plans] or [""]
+    images = {image for plan in plans for image in rules.images(merged(version, plan, own), tags)}
+    if version.package.provider.slug == PORTAL and version.package.name in listed:
+        images = images - rules.images(version.values, tags) | listed[version.package.name]
+    return [Download("image", image) for image in images]
+
+
+def _files(version: Version) -> Iterator[Download]:
+    if entries := version.definition.get("requires", {}).get("downloads"):
         archive = scan(chart_path(version).read_bytes())
         for entry in entries:
             yield from rules.files(entry, version.values, [archive.text(path) for path in entry.get("lists", ())])

@@ -9,7 +9,6 @@ from typing import Any
 
 from anywhere.kubernetes.objects import text_at
 from catalog.rules.values import find
-from services.backups.rules import bucket, jobs
 from services.builds.rules import runtimes
 from services.builds.rules.planning import compiled, node, python, ruby
 from services.core.rules.values.cluster_layer import INDEXES, scalars
@@ -52,11 +51,6 @@ def _qualified(name: str) -> str:
     if slash and (host == "localhost" or {".", ":"} & set(host)):
         return name
     return f"docker.io/{name}" if slash else f"docker.io/library/{name}"
-
-
-def of_backups() -> set[str]:
-    """Return the images of the portal's jobs for backups and their storage."""
-    return {jobs.IMAGE, bucket.IMAGE}
 
 
 def of_builds() -> set[str]:

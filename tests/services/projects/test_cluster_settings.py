@@ -59,6 +59,8 @@ def test_new_services_take_the_settings_and_existing_ones_when_asked(shop, capsy
     assert f"image {image} {image.replace('docker.io', 'mirror.test')}" in listed
     assert any(line.startswith("pypi patroni==") and " sha256:" in line for line in listed)
 
+    anywhere(f"clusters refresh {cluster} --no-wait")
+    assert shop.work() == []
     Cluster.objects.update(inventory={**Cluster.objects.get().inventory, "ip_family": "IPv6"})
     shop.install("webapp", "v6", "v6", {"image": {"repository": "a/b", "tag": "1"}, "sleep": {"enabled": True}})
     (failure,) = shop.work()

@@ -1,13 +1,8 @@
 """The list of what to mirror has all that the bundled charts fetch."""
 
-import json
-
 import pytest
-import yaml
 
 from catalog.charts import bundled
-from scripts import images
-from services.core.rules.apply.upgrades import offered_versions
 from services.verification.rules import downloads
 from tests.charts.chart import default_values
 from tests.support.bundled import CHARTS, definition_of
@@ -15,28 +10,21 @@ from tests.support.bundled import CHARTS, definition_of
 pytestmark = pytest.mark.ci
 
 BUNDLED = sorted(path.parent.name for path in CHARTS.glob("*/form.yaml"))
-ENTRIES = yaml.safe_load(images.LIST.read_text())["images"]
 
 
-def used_by(user):
-    return {f"{entry['image']}:{tag}" for entry in ENTRIES if user in entry["used_by"] for tag in entry["tags"]}
-
-
-@pytest.mark.parametrize("chart", BUNDLED)
-def test_it_has_the_images_and_the_files_of_a_chart(chart):
-    values, requires = default_values(chart), definition_of(chart)["requires"]
-    schema = json.loads((CHARTS / chart / "values.schema.json").read_text())
-    listed = downloads.images(values, offered_versions("serverVersion", schema, values))
-    assert listed | set(requires.get("images", ())) == used_by(chart)
+@pytest.mark.parametrize("chart", [name for name in BUNDLED if "downloads" in definition_of(name)["requires"]])
+def test_each_list_of_a_chart_names_files(chart):
     texts = bundled.files_of(CHARTS / chart)
-    for entry in requires.get("downloads", ()):
+    for entry in definition_of(chart)["requires"]["downloads"]:
         for path in entry["lists"]:
-            found = list(downloads.files(entry, values, [texts[path].decode()]))
+            found = list(downloads.files(entry, default_values(chart), [texts[path].decode()]))
             assert found and all(one.kind != "other" and (one.sha256 or one.note) for one in found)
 
 
-def test_it_has_the_images_of_builds_and_backups():
-    assert downloads.of_builds() | downloads.of_backups() >= used_by("builds") | used_by("backups")
+def test_a_requirement_over_several_lines_has_all_its_hashes():
+    text = f"client==2.1 \\\n  --hash=sha256:{'a' * 64} \\\n  --hash=sha256:{'b' * 64}"
+    (found,) = downloads.files({"path": "index"}, {"index": "https://pypi.org/simple"}, [text])
+    assert found == downloads.Download("pypi", "client==2.1", ("a" * 64, "b" * 64))
 
 
 def test_an_image_of_others_gets_its_registry_and_its_version():
