@@ -644,7 +644,7 @@ global:
     seLinux:
       type: boolean
       title: Common SELinux level
-      description: For nodes that enforce SELinux. The pods of the namespace get one level, so that a backup can share their volumes.
+      description: Where SELinux is enforced. The pods of the namespace get one level, so that a backup can share their volumes.
 
 sidecar:
   type: object
