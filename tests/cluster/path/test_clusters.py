@@ -46,7 +46,7 @@ def test_the_facts_are_learnt_and_a_new_service_takes_the_mirror(
         "cluster.local", "IPv4", False, False,
     ]  # fmt: skip
     command.run("clusters", "change", "home", "--image-mirror", "mirror.gcr.io")
-    command.run("services", "install", "valkey", "--name", name, "--set", "global.seLinux=true", "--wait")
+    command.run("install", "valkey", name, "--set", "global.seLinux=true", "--wait")
     image, uid = of_server(".spec.containers[0].image"), of_server(".metadata.uid")
     assert image.startswith("mirror.gcr.io/valkey/valkey:")
     assert of_server(".spec.securityContext.seLinuxOptions.level").startswith("s0:c")
