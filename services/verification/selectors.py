@@ -14,6 +14,7 @@ from catalog.charts import bundled
 from catalog.models import PackageKind, Version
 from catalog.references import BUNDLED, PORTAL
 from catalog.rules.archive import scan
+from catalog.rules.definition import is_application
 from catalog.selectors import chart_path
 from services.builds.rules.runtimes import mirrored
 from services.core.rules.apply.upgrades import offered_versions
@@ -32,7 +33,8 @@ def downloads(user: User, references: Sequence[str], mirror: str) -> list[dict[s
         for chart, values in _charts(version):
             for download in (*_images(chart, values, listed), *_files(chart)):
                 users[download].add(package.name)
-            for image in rules.of_builds() | listed["builds"] if "build" in chart.definition else ():
+            is_built = "build" in chart.definition and not is_application(chart.definition)
+            for image in rules.of_builds() | listed["builds"] if is_built else ():
                 users[Download("image", image)].add("builds")
     for image in listed["backups"]:
         users[Download("image", image)].add("backups")

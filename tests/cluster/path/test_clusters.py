@@ -12,6 +12,7 @@ import pytest
 import yaml
 
 from tests.cluster.path.joining import account_of
+from tests.support.build_sources import MIRROR
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal
 from tests.support.relay import relay
@@ -35,6 +36,7 @@ def with_another_context(kubeconfig: str) -> dict[str, Any]:
     return {**source, "current-context": "away"}
 
 
+@pytest.mark.skipif(not MIRROR, reason="needs the registry of ANYWHERE_CLUSTER_MIRROR")
 def test_the_facts_are_learnt_and_a_new_service_takes_the_mirror(
     command: CommandLine, kubeconfig: str, kubectl: Callable[..., str], name: str
 ) -> None:
@@ -45,10 +47,10 @@ def test_the_facts_are_learnt_and_a_new_service_takes_the_mirror(
     assert [seen[key] for key in ("dns_domain", "ip_family", "openshift", "selinux")] == [
         "cluster.local", "IPv4", False, False,
     ]  # fmt: skip
-    command.run("clusters", "change", "home", "--image-mirror", "mirror.gcr.io")
+    command.run("clusters", "change", "home", "--image-mirror", mirror := urlsplit(MIRROR).netloc)
     command.run("install", "valkey", name, "--set", "global.seLinux=true", "--wait")
     image, uid = of_server(".spec.containers[0].image"), of_server(".metadata.uid")
-    assert image.startswith("mirror.gcr.io/valkey/valkey:")
+    assert image.startswith(f"{mirror}/valkey/valkey:")
     assert of_server(".spec.securityContext.seLinuxOptions.level").startswith("s0:c")
     assert f" {image}\n" in command.run("catalog", "downloads", "valkey", "--cluster", "home")
 
@@ -56,7 +58,7 @@ def test_the_facts_are_learnt_and_a_new_service_takes_the_mirror(
     command.run("services", "retry", name, "--wait")
     assert of_server(".metadata.uid") == uid
     command.run("services", "change", name, "--use-cluster-settings", "--wait")
-    assert of_server(".spec.containers[0].image") == image.replace("mirror.gcr.io", "docker.io")
+    assert of_server(".spec.containers[0].image") == image.replace(mirror, "docker.io")
     command.run("clusters", "remove", "home", "--forget")
 
 

@@ -383,6 +383,14 @@ describe('one cluster', () => {
     await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
     expect(calls[0]?.body).toEqual({ name: 'prod-us' })
   })
+  test('a mirror is set in its settings', async () => {
+    const calls = answer('patch', 'clusters/c1/', { ...cluster, image_mirror: 'mirror.test' })
+    const { user } = open(cluster)
+    await choose(user, 'Edit Image mirror')
+    await user.type(await screen.findByRole('textbox', { name: 'Registry' }), 'mirror.test')
+    await user.click(screen.getByRole('button', { name: 'Save' }))
+    await waitFor(() => expect(calls[0]?.body).toEqual({ image_mirror: 'mirror.test' }))
+  })
   test('its credential is replaced with the context chosen', async () => {
     answer('post', 'organizations/tern/clusters/inspect/', read)
     const calls = answer(

@@ -49,8 +49,8 @@ export function MirrorsCard({ cluster }: { cluster: Cluster }): ReactElement {
       </header>
       <div className="pad stack">
         <p className="dim">
-          New services, their builds and their backups use these. An existing service takes the mirrors when you ask for
-          it in its configuration.
+          New services, their builds and their backups use these. An existing service can take the mirrors in its
+          Advanced settings.
         </p>
         {(Object.keys(dialogs) as Setting[]).map((setting) => (
           <div className="row" key={setting}>

@@ -37,7 +37,7 @@ export function ClusterValuesCard({ service, org, values }: Props): ReactElement
         {taken && <CodeBlock text={taken} label="the values from the cluster" />}
         {isOutdated && (
           <div className="row">
-            <span className="grow dim">{service.cluster.name} has other settings now.</span>
+            <span className="grow dim">The settings of {service.cluster.name} have changed.</span>
             <Button small disabled={!mayChange} onClick={() => setOpen(true)}>
               Use the cluster's settings
             </Button>
