@@ -114,6 +114,15 @@ def test_only_a_deployment_or_its_retry_builds(app, practice, monkeypatch):
     assert actions.expire_images(app.row, "practice") == [second["image"].partition("@")[2]]
 
 
+def test_a_build_gets_the_mirrors_that_its_service_has_from_the_cluster(app, practice, monkeypatch):
+    monkeypatch.setattr("services.builds.operations.images.delete_jobs", lambda *_: None)
+    Service.objects.update(cluster_facts={"pypi_mirror": "https://pypi.test/simple"})
+    assert app.work() == ["live"]
+    jobs = practice.get("/apis/batch/v1/namespaces/default/jobs")["items"]
+    steps = [step for job in jobs for step in job["spec"]["template"]["spec"]["initContainers"]]
+    assert [step["name"] for step in steps if "variable.PIP_INDEX_URL" in str(step["env"])] == ["build"]
+
+
 def test_a_signed_push_waits_for_other_operations_and_deploys_once(app):
     secret = app.call("post", "deploy-on-push/secret/")["secret"]
     assert app.push(secret, "a" * 40).status_code == 400
