@@ -123,7 +123,7 @@ procedures:
     title: Test failover
     summary: Stops the primary, lets a replica take over, and measures how long writes pause. The former primary comes back as a replica.
     showIf: {path: replicas, above: 1}
-    danger: Connections to the primary are closed, and writes pause for a few seconds. No acknowledged commit is lost.
+    danger: Connections to the primary are closed, and writes pause for a few seconds. No acknowledged commit is lost, but unlogged tables are emptied.
     steps:
       - {title: Replace the primary, pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/node.sh, test-failover], timeoutSeconds: 330}
   - name: promote
@@ -196,6 +196,7 @@ reports:
     columns: [{title: Holds the lock, kind: statement}, {title: User}, {title: State}, {title: Waits, kind: statement}, {title: For, kind: seconds}]
 carry:
   find: {component: server, command: [bash, /etc/postgresql/conf/carry.sh]}
+  switchover: {when: {path: replicas, above: 1}, values: [primary]}
   losses:
     - name: subscription
       lostBy: [restore]
@@ -206,6 +207,9 @@ carry:
       text: An enabled subscription would write past the fence. Disable it first, and enable it on the new primary.
     - {name: cron, lostBy: [restore], text: The jobs of pg_cron are turned off.}
     - {name: unlogged, lostBy: [restore, promotion], blocks: [move], text: Unlogged tables are empty afterwards.}
+    - name: unlogged
+      lostBy: [switchover]
+      text: Unlogged tables are empty once a replica takes over. To keep their rows, run ALTER TABLE … SET LOGGED first.
     - {name: slot, lostBy: [restore, promotion, upgrade], blocks: [move], text: Logical replication slots are not copied.}
     - name: setting
       lostBy: [restore, promotion]

@@ -66,6 +66,7 @@ case ${1:-} in
     # A promotion skips a timeline that it finds in the archive without keeping its history, for which the replicas then ask.
     if [[ $2 == *.history && ! -e $PGDATA/pg_wal/$2 ]]; then
       cp "$3" "$PGDATA/pg_wal/$2.part"
+      sync "$PGDATA/pg_wal/$2.part"
       mv "$PGDATA/pg_wal/$2.part" "$PGDATA/pg_wal/$2"
     fi
     ;;

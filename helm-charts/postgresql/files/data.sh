@@ -1,5 +1,5 @@
 #!/bin/bash
-# Works on this server's data: data.sh create | copy HOST | replica [HOST] | timeline | archive_again | prepare | end_pause
+# Works on this server's data: data.sh create | copy HOST | clone OPTION… | replica [HOST] | timeline | archive_again | prepare | end_pause
 set -euo pipefail
 umask 077
 # shellcheck source=servers.sh
@@ -10,8 +10,9 @@ parent=$(dirname "$PGDATA")
 control() { LC_ALL=C pg_controldata -D "${2:-$PGDATA}" | sed -n "s/^$1: *//p"; }
 timeline() { { control "Latest checkpoint's TimeLineID"; control "Min recovery ending loc's timeline"; } | sort -n | tail -1; }
 
-# Moves the new directory into place; the target must be missing or empty.
+# Moves the new directory into place once all of it is on disk; the target must be missing or empty.
 put_in_place() {
+  sync -f "$parent/partial"
   [ ! -d "$PGDATA" ] || rmdir "$PGDATA"
   mv "$parent/partial" "$PGDATA"
   sync "$parent"
@@ -84,7 +85,6 @@ restore_database() {
   if is_standby; then
     rm -f "$parent/partial/patroni.dynamic.json"
     touch "$parent/partial/standby.signal"
-    sync -f "$parent/partial"
     put_in_place
     return
   fi
@@ -133,6 +133,13 @@ copy() {
   slow pg_basebackup -D "$parent/partial" -d "$(at "$1") application_name=copy" -X stream -c fast
   touch "$parent/partial/standby.signal"
   put_in_place
+}
+
+# Patroni's way to create a replica. Its own one writes into the data directory, which after a power cut would look whole and lack data.
+clone() {
+  [[ $* =~ --connstring=.*host=([^ ]+) ]] || stop "Patroni has named no server to copy from"
+  trap '[ -s "$PGDATA/PG_VERSION" ] || exit 1' EXIT  # a copy that was stopped is no success
+  copy "${BASH_REMATCH[1]}"
 }
 
 # Prints the name and value of each limit that the primary had. Takes the data directory.

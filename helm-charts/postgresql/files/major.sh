@@ -85,6 +85,7 @@ convert_copy() {
   /sbin/ldconfig -p | awk -v folder=$programs/libraries '/=>/ {print folder "/" $1}' | xargs rm -f
   export LD_LIBRARY_PATH=$programs/libraries
   rm -rf "$partial" "$old/postmaster.pid" $socket/.s.PGSQL.*; mkdir "$partial"; cd "$partial"
+  make_private "$old"
   recover
   link_new_programs
   [ "$(control "Data page checksum version")" != 0 ] || checksums=--no-data-checksums
@@ -96,13 +97,17 @@ convert_copy() {
   pg_upgrade $method --username postgres --socketdir $socket --old-bindir "$old_bin" --new-bindir $programs/new \
     --old-datadir "$old" --new-datadir "$data" --old-options "$old_options" --new-options "$new_options"
   pg_ctl start -D "$data" -t 3600 -l trial.log -o "$new_options"
+  psql -XAtq -h $socket -U postgres -c "SELECT DISTINCT datname FROM pg_db_role_setting JOIN pg_database ON oid = setdatabase, unnest(setconfig) AS setting
+    WHERE setting LIKE 'anywhere.owner=%'" | while IFS= read -r database; do
+    PGHOST=$socket PGUSER=postgres PGDATABASE=$database bash $settings/act-as-owner.sh
+  done
   vacuumdb -h $socket -U postgres --all --analyze-only --missing-stats-only || say "some tables have no statistics yet: run ANALYZE"
   pg_ctl stop -D "$data" -m fast -t 3600
   # The archive of 17 accepts the database under its new identifier.
   { cat "$old/upgraded-from" 2>/dev/null || true; control "Database system identifier"; } >"$data/upgraded-from"
   find . -maxdepth 1 -type f -delete
   touch converted
-  sync "$data/upgraded-from" "$data" converted .
+  sync -f .
   mv -T "$partial" "$new"
   sync "$VOLUME"
   say "the data is converted to PostgreSQL 18"
@@ -120,8 +125,10 @@ select_data() {
   rm -rf "$partial" "$VOLUME/discarded"
   # The two versions mount the volume at different paths.
   if [ -e "$launcher" ] && ! grep -q "=$VOLUME/patroni" "$launcher"; then
-    sed -i -E "s#/var/lib/postgresql(/data)?/patroni#$VOLUME/patroni#g" "$launcher"
-    sync "$launcher"
+    sed -E "s#/var/lib/postgresql(/data)?/patroni#$VOLUME/patroni#g" "$launcher" >"$launcher.new"
+    chmod +x "$launcher.new"
+    sync "$launcher.new"
+    mv "$launcher.new" "$launcher"
   fi
   if [ "$PG_MAJOR_WANTED" = 17 ] && [ -e "$new/converted" ]; then held=18
   elif [ -s "$file" ]; then held=$(cat "$file")

@@ -46,7 +46,8 @@ def configuration() -> cluster.Object:
             "use_unix_socket_repl": True,
             "authentication": {"superuser": {"username": "postgres"}, "replication": login, "rewind": login},
             "parameters": {"unix_socket_directories": "/var/run/postgresql", "hba_file": str(SETTINGS / "pg_hba.conf")},
-            "basebackup": {"checkpoint": "fast"},
+            "create_replica_methods": ["clone"],
+            "clone": {"command": " ".join(server.data_command("clone"))},
         },
     }
 
@@ -86,6 +87,8 @@ class Duties:
                     is_streaming = status.get("replication_state") == "streaming"
                     if self.progress.is_stuck("" if is_streaming else cluster.leader()):
                         ask_patroni("POST", "/reinitialize")
+                    if is_streaming:
+                        server.drop_superseded_slots(cluster.leader)
             except (*cluster.UNREACHABLE, ValueError, KeyError):
                 continue
 

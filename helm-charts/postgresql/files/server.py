@@ -4,6 +4,7 @@ import os
 import subprocess
 import sys
 import time
+from collections.abc import Callable
 from contextlib import closing
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -70,6 +71,24 @@ def is_primary(pod: str) -> bool:
 def can_be_copied(leader: str) -> bool:
     """Return whether the leader answers in its role: the leader of a standby stays in recovery."""
     return bool(leader and position(leader)) if (SETTINGS / "standby").exists() else is_primary(leader)
+
+
+def drop_superseded_slots(leader: Callable[[], str]) -> None:
+    """Drop this replica's own logical slots that the primary has as failover slots, so that it synchronizes those.
+
+    A former primary keeps its slots. PostgreSQL then synchronizes none, and the stale one holds back the primary's vacuum.
+    """
+    names = "SELECT array_agg(slot_name::text) FROM pg_replication_slots WHERE slot_type = 'logical' AND NOT temporary"
+    if not (own := _slots(f"{names} AND NOT synced AND NOT active")) or not (primary := leader()):
+        return
+    for slot in own & _slots(f"{names} AND failover AND NOT pg_is_in_recovery()", address(primary)):
+        if query(f"SELECT pg_drop_replication_slot('{slot}') WHERE pg_is_in_recovery()"):
+            say(f"dropped this server's former slot {slot}, to follow that of {primary}")
+
+
+def _slots(statement: str, host: str = "") -> set[str]:
+    row = query(statement, host)
+    return set(row[0] or ()) if row else set()
 
 
 def data_command(*arguments: str) -> list[str]:

@@ -20,6 +20,9 @@ name_user() {
   export NSS_WRAPPER_PASSWD=$socket/passwd NSS_WRAPPER_GROUP=$socket/group LD_PRELOAD=libnss_wrapper.so
 }
 
+# PostgreSQL refuses a data directory that its group may write to, and the kubelet makes it so for fsGroup on some storage.
+make_private() { [ ! -d "$1" ] || chmod 00700 "$1" || true; }
+
 # Queries this server through its socket; `at HOST` is the login of the replication user elsewhere.
 own() { timeout 30 psql -XAtq -h $socket -U postgres -d postgres -c "$1" 2>/dev/null; }
 at() { echo "host=$1 port=5432 user=replicator dbname=postgres connect_timeout=3 tcp_user_timeout=5000"; }

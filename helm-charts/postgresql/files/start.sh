@@ -6,7 +6,8 @@ umask 077
 . /etc/postgresql/conf/servers.sh
 trap stopping TERM INT
 touch /tmp/busy
-rm -f /tmp/prepared
+# These folders outlast the container, and a power cut may have left their files empty. PostgreSQL refuses an empty lock file.
+rm -f /tmp/prepared /tmp/silent-until /tmp/folder-* $socket/.s.PGSQL.5432.lock $socket/server.pem.of
 
 name_user
 
@@ -49,12 +50,13 @@ ln -sf "$VOLUME/fence.conf" $socket/fence.conf
 
 # A stale lock file from a killed server: its PID belongs to a container that no longer exists.
 rm -f "$PGDATA/postmaster.pid"
+make_private "$PGDATA"
 
 [ ! -d /exchange ] || bash $settings/backup.sh serve &
 while is_standby; do sleep 10; bash $settings/data.sh end_pause || true; done &
 
 if [ -n "${SCOPE:-}" ]; then
-  # An interrupted copy of the primary: pg_control comes last.
+  # An interrupted copy of the primary, which charts before 2.3.1 made in place: pg_control comes last.
   if [ -e "$PGDATA/backup_label" ] && [ ! -e "$PGDATA/global/pg_control" ] || [ -e "$VOLUME/copy-anew" ]; then
     rm -rf "$PGDATA" "$VOLUME/copy-anew"
   fi

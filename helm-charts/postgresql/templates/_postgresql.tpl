@@ -65,6 +65,8 @@
   "pg_stat_statements.max" 1000
   "pg_stat_statements.track_utility" "off"
 -}}
+{{- /* A session that has compiled a query keeps 16 MiB or more, and LLVM itself takes about 50. */ -}}
+{{- if lt $memory 2048 }}{{ $_ := set $own "jit" "off" }}{{ end -}}
 {{- if or .Values.backup.enabled .Values.archive.prefix -}}
 {{- $own = merge $own (dict
   "archive_mode" "on"

@@ -73,7 +73,10 @@ containers:
       {{- if and (not (include "postgresql.hasPatroni" .)) (include "common.remembered" (dict "context" . "key" "follows")) }}
       - {name: PROMOTES, value: "yes"}
       {{- end }}
-      - {name: CHECKSUM, value: {{ include "common.checksum" (cat (include "postgresql.declarations" .) (include "postgresql.adminPassword" .) (.Files.Get "files/declare.sh")) }}}
+      {{- if .Values.auth.createDatabases }}
+      - {name: APP_RIGHTS, value: CREATEDB}
+      {{- end }}
+      - {name: CHECKSUM, value: {{ include "common.checksum" (cat (include "postgresql.declarations" .) (include "postgresql.adminPassword" .) (.Files.Glob "files/{declare,act-as-owner}.sh").AsConfig) }}}
     resources:
       requests: {cpu: 10m, memory: 48Mi}
       limits: {memory: 48Mi}

@@ -19,13 +19,16 @@ from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.models import Service
 from services.core.operations import failures
+from services.core.operations.checks import carry_check
 from services.core.operations.probing import probe_step
 from services.core.operations.readiness.broken_pods import delete_pod
 from services.core.operations.readiness.settle import TIMEOUT_SECONDS, settle
 from services.core.operations.release import ownership
 from services.core.operations.release.live_objects import LiveObjects, read_live_objects
 from services.core.operations.release.opened_release import opened_release
+from services.core.rules.apply import carry
 from services.core.rules.procedures import restarts
+from services.core.selectors import effective_values
 
 STEPS = (("find", "Find the workloads"), ("settle", "Wait for readiness"), probe_step.STEP)
 
@@ -38,6 +41,7 @@ def restart(run: Run) -> None:
             run.left_behind = failures.UNCHANGED
             with run.step("find"):
                 run.save_checkpoint(workloads=_plan(run, gateways, service, manifest))
+                _name_losses(run, gateways, service)
         planned = run.checkpoint["workloads"]
         run.insert_steps([(one["step"], f"Restart {one['kind']} {one['name']}") for one in planned], before="settle")
         run.extend_deadline(sum(TIMEOUT_SECONDS * (len(one["pods"]) + 1) for one in planned), "workloads")
@@ -71,6 +75,14 @@ def _plan(run: Run, gateways: Gateways, service: Service, manifest: list[Object]
     if not found:
         raise failures.nothing_to_restart(service.name)
     return [workload for _, workload in sorted(found, key=lambda pair: pair[0])]
+
+
+def _name_losses(run: Run, gateways: Gateways, service: Service) -> None:
+    """Log a warning for each thing that the service loses when its leader hands over."""
+    definition = service.version.definition
+    if carry.can_switch_over(definition, effective_values.merged_values(service)):
+        for text in carry_check.switchover_losses(gateways.kubernetes, service, definition):
+            run.log(text, level="warning", step="find")
 
 
 def _restart_workload(run: Run, gateways: Gateways, service: Service, planned: dict[str, Any]) -> None:

@@ -1,4 +1,4 @@
-"""Tests of three PostgreSQL servers that lose the primary's network or the API server while a client writes.
+"""Tests of three PostgreSQL servers that lose the primary's network, the API server or a new replica's power.
 
 No portal runs. The conformance suite cuts the primary's power.
 """
@@ -79,3 +79,16 @@ def test_the_primary_goes_on_while_the_api_server_is_away(shop: Release) -> None
     found = [number for number in numbers(shop) if number >= 300_000]
     report = ledger.report("postgresql, three servers: the API server away", found)
     assert report.failed == 0 and report.longest_pause <= 5 and primary(shop) == before
+
+
+def test_a_replica_that_loses_power_while_it_copies_the_primary_starts_again(shop: Release) -> None:
+    rows(shop, "CREATE TABLE filler AS SELECT generate_series(1, 2000000)")
+    name = next(pod for pod, role in roles(shop).items() if role == "replica")
+    shop.execute(name, "bash", "-c", "touch $VOLUME/copy-anew", container="postgresql")
+    shop.api.delete_namespaced_pod(name, shop.namespace)
+    eventually(lambda: "copying the data of" in shop.log(int(name[-1]), "postgresql"), "the copy has begun")
+    with off("node", next(pod.spec.node_name for pod in shop.pods() if pod.metadata.name == name)):
+        pass
+    eventually(lambda: roles(shop)[name] == "replica", "the replica answers", 300)
+    wait_for_copies(shop, 2)
+    assert rows(shop, "SELECT count(*) FROM filler", name) == [(2000000,)]

@@ -9,6 +9,7 @@ from tests.cluster.charts.ledger import found_again
 from tests.cluster.charts.release import Release, eventually
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("postgresql")]
+KILL_SERVER = 'kill -KILL "$(head -n 1 "$PGDATA/postmaster.pid")"'
 
 
 @pytest.fixture(scope="module")
@@ -38,6 +39,7 @@ def test_the_bound_user_owns_its_database_and_is_no_superuser(orders: Release) -
     assert query(orders, "SELECT text FROM word") == [("first",)]
     assert query(orders, "SELECT rolsuper FROM pg_roles WHERE rolname = current_user") == [(False,)]
     assert query(orders, "SHOW password_encryption") == [("scram-sha-256",)]
+    assert query(orders, "SHOW jit") == [("off",)]
 
 
 def test_a_wrong_password_is_refused_also_through_a_port_forward(orders: Release) -> None:
@@ -48,6 +50,19 @@ def test_a_wrong_password_is_refused_also_through_a_port_forward(orders: Release
 def test_a_killed_pod_comes_back_with_its_data(orders: Release) -> None:
     query(orders, "INSERT INTO word VALUES ('second')")
     orders.delete_pod(grace=0)
+    assert query(orders, "SELECT count(*) FROM word") == [(2,)]
+
+
+def test_it_starts_with_a_group_writable_folder_and_a_lock_file_that_a_power_cut_has_emptied(orders: Release) -> None:
+    damage = 'chmod -R g+rwX "$PGDATA"; : >/var/run/postgresql/.s.PGSQL.5432.lock'
+    orders.execute("orders-0", "bash", "-c", damage)
+    orders.run(orders.kubectl, "-n", orders.namespace, "exec", "orders-0", "--", "bash", "-c", KILL_SERVER)
+
+    def is_back() -> bool:
+        [container] = orders.pods()[0].status.container_statuses
+        return bool(container.restart_count and container.ready)
+
+    eventually(is_back, "the container has started again", 90)
     assert query(orders, "SELECT count(*) FROM word") == [(2,)]
 
 
@@ -97,6 +112,15 @@ def test_a_reinstall_with_a_new_password_accepts_it(orders: Release) -> None:
         user="postgres",
         password="Admin.password/2",
     ) == [(True,)]
+
+
+def test_a_rotated_login_sees_its_query_has_its_defaults_and_creates_for_its_user(orders: Release) -> None:
+    query(orders, "ALTER ROLE CURRENT_USER SET statement_timeout = '5min'")
+    orders.bring_up({"logins": {"app": {"slot": "b"}}, "auth": {"loginPasswords": '{"app.b": "The-second-one"}'}})
+    query(orders, "CREATE TABLE later ()")
+    own = """SELECT usename, left(query, 6), current_setting('statement_timeout'), tableowner
+        FROM pg_stat_activity, pg_tables WHERE pid = pg_backend_pid() AND tablename = 'later'"""
+    assert query(orders, own) == [("app_b", "SELECT", "5min", "app")]
 
 
 def test_data_of_17_is_protected_from_18_with_and_without_the_recorded_version(

@@ -5,6 +5,7 @@ The tests run in order on one release.
 
 import time
 from collections.abc import Callable
+from contextlib import suppress
 
 import psycopg2
 import pytest
@@ -36,7 +37,7 @@ class Shop:
         self.values: dict = {
             **reachable(release),
             "serverVersion": "17.10",
-            "settings": {**CHEAP["settings"], "extra": {"wal_keep_size": 16}},
+            "settings": {**CHEAP["settings"], "extra": {"wal_keep_size": 16, "wal_level": "logical"}},
             "replicas": 3,
             "synchronous": {"replicas": 1},
         }
@@ -45,6 +46,24 @@ class Shop:
         """Upgrade and wait until everything has rolled out."""
         self.values |= values
         self.release.bring_up(self.values)
+
+    def as_admin(self, statement: str, pod: str = "") -> list[tuple]:
+        """Return the rows of a statement of the superuser, on the primary or on one pod."""
+        password = self.release.secret("auth")["admin-password"]
+        return rows(self.release, statement, pod, user="postgres", password=password)
+
+    def wait_for_slot(self) -> None:
+        """Read the slot `cdc` on the primary until both replicas synchronize it."""
+        replicas = [pod for pod, role in roles(self.release).items() if role == "replica"]
+        copy = "SELECT FROM pg_replication_slots WHERE slot_name = 'cdc' AND synced AND NOT temporary"
+
+        def is_synchronized() -> bool:
+            with suppress(psycopg2.OperationalError):
+                self.as_admin("SELECT pg_log_standby_snapshot(), pg_replication_slot_advance('cdc', 'FFFF/0')")
+                return [self.as_admin(copy, pod) for pod in replicas] == [[()], [()]]
+            return False
+
+        eventually(is_synchronized, "the replicas follow the slot", 120)
 
 
 @pytest.fixture(scope="module")
@@ -88,6 +107,8 @@ def test_a_killed_replica_does_not_affect_clients(shop: Shop) -> None:
 
 def test_a_change_of_the_value_primary_switches_over_and_loses_nothing(shop: Shop) -> None:
     shop.release.wait_for_all()
+    shop.as_admin("SELECT pg_create_logical_replication_slot('cdc', 'test_decoding', failover => true)")
+    shop.wait_for_slot()
     ledger = Ledger(write=Writer(shop.release), first=300_000)
     with ledger.running():
         started = time.monotonic()
@@ -97,6 +118,7 @@ def test_a_change_of_the_value_primary_switches_over_and_loses_nothing(shop: Sho
     report = ledger.report("postgresql, three servers: handed over to 2", _from(shop, 300_000), seconds)
     assert report.lost == 0 and report.longest_pause <= 15
     wait_for_copies(shop.release, 2)
+    shop.wait_for_slot()
 
 
 def test_the_failover_test_replaces_the_primary_and_the_new_one_stays(shop: Shop) -> None:
@@ -107,6 +129,16 @@ def test_the_failover_test_replaces_the_primary_and_the_new_one_stays(shop: Shop
     successor = primary(shop.release)
     assert f"{successor} took over from shop-2. Writes paused for " in output and "shop-2 is a replica now" in output
     assert shop.release.procedure("promote") == f"{successor} is the primary.\n"
+
+
+def test_both_former_primaries_follow_a_failover_slot(shop: Shop) -> None:
+    wait_for_copies(shop.release, 2)
+    try:
+        shop.wait_for_slot()
+        rows(shop.release, "INSERT INTO word VALUES ('streamed')")
+        assert "'streamed'" in str(shop.as_admin("SELECT data FROM pg_logical_slot_get_changes('cdc', NULL, NULL)"))
+    finally:
+        shop.as_admin("SELECT pg_drop_replication_slot('cdc')")
 
 
 def test_servers_can_be_added_and_removed_also_the_primary(shop: Shop) -> None:

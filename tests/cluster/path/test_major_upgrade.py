@@ -13,7 +13,7 @@ import pytest
 from kubernetes import client, config
 
 from tests.cluster.charts.ledger import Ledger
-from tests.cluster.charts.postgresql_client import Writer, answers, numbers, reachable, rows, wait_for_copies
+from tests.cluster.charts.postgresql_client import Writer, answers, numbers, primary, reachable, rows, wait_for_copies
 from tests.cluster.charts.release import Release, eventually
 from tests.cluster.path.commands import done, first_backup
 from tests.support.command_line import CommandLine
@@ -21,6 +21,7 @@ from tests.support.command_line import CommandLine
 pytestmark = [pytest.mark.cluster, pytest.mark.release("postgresql-upgrades")]
 ONE, THREE = {"replicas": 1}, {"replicas": 3, "primary": 1, "synchronous": {"replicas": 1}}
 CONTENT = "SELECT count(*), md5(string_agg(word, '' ORDER BY id)) FROM words"
+UNLOGGED = "CREATE UNLOGGED TABLE sessions AS SELECT generate_series(1, 1000)"
 
 
 @dataclass
@@ -77,11 +78,12 @@ def test_a_blocked_check_a_failed_conversion_the_upgrade_and_the_way_back(databa
     release, (_, kept) = database.release, database.state()
     pods = {pod.metadata.uid for pod in release.pods()}
     rows(release, "CREATE TABLE hooks (run regproc[]); CREATE VIEW writes AS SELECT wal_write FROM pg_stat_wal")
-    column, view = database.upgrade("--check", code=4)["blockers"]
-    assert "public.hooks.run" in column and "view public.writes" in view
+    rows(release, UNLOGGED)
+    unlogged, column, view = database.upgrade("--check", code=4)["blockers"]
+    assert "public.sessions" in unlogged and "public.hooks.run" in column and "view public.writes" in view
     assert database.upgrade(code=None)["error"]["code"] == "upgrade.blocked"
     assert {pod.metadata.uid for pod in release.pods()} == pods
-    rows(release, "DROP TABLE hooks; DROP VIEW writes")
+    rows(release, "DROP TABLE hooks, sessions; DROP VIEW writes")
 
     # 18 lacks this column, and PostgreSQL records no dependency on it that the check could find.
     rows(release, "CREATE VIEW offsets AS SELECT attcacheoff FROM pg_attribute")
@@ -90,6 +92,14 @@ def test_a_blocked_check_a_failed_conversion_the_upgrade_and_the_way_back(databa
     assert database.state() == ({"17"}, kept)
     rows(release, "DROP VIEW offsets")
 
+    rows(release, UNLOGGED)
+    switch = ("services", "change", release.name, "--set", "primary=0")
+    assert "app.public.sessions" in str(database.aw.json(*switch, "--dry-run")["warnings"])
+    done(database.aw, *switch)
+    eventually(lambda: primary(release) == f"{release.name}-0", "server 0 is the primary")
+    assert database.state() == ({"17"}, kept)
+    rows(release, f"DROP TABLE sessions; {UNLOGGED}")
+
     ledger, began = Ledger(write=Writer(release)), time.monotonic()
     with ledger.running():
         before = set(eventually(lambda: list(ledger.acknowledged), "the client writes"))
@@ -97,6 +107,7 @@ def test_a_blocked_check_a_failed_conversion_the_upgrade_and_the_way_back(databa
     seconds = time.monotonic() - began
     assert database.state() == ({"18"}, kept)
     assert ledger.report(f"postgresql, {database.servers} servers: 17 to 18", numbers(release), seconds).lost == 0
+    assert rows(release, "SELECT count(*) FROM sessions") == [(1000,)]
     options = "SELECT attoptions FROM pg_attribute WHERE attrelid = 'words'::regclass AND attname = 'word'"
     assert "n_distinct=-1" in rows(release, options)[0][0]
 
@@ -110,6 +121,7 @@ def test_a_killed_conversion_continues_and_finishing_frees_the_volume(
     database: Database, kubectl: Callable[..., str]
 ) -> None:
     (_, kept), name = database.state(), database.release.name
+    kubectl("-n", name, "exec", f"{name}-0", "--", "bash", "-c", 'chmod -R g+rwX "$PGDATA"')  # as fsGroup may
     operation = database.aw.json("services", "upgrade", name, "--yes", "--no-wait")
     log = ("-n", name, "logs", f"{name}-0", "-c", "convert")
     eventually(lambda: "Checking database user" in kubectl(*log, check=False), "pg_upgrade runs")

@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
-from anywhere.kubernetes.errors import CommandTimedOut
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
+
+from anywhere.kubernetes.errors import CommandTimedOut, GatewayError
 from anywhere.kubernetes.gateway import KubernetesGateway
 from anywhere.kubernetes.objects import name_of
 from anywhere.operations.run import Run
@@ -12,6 +16,7 @@ from services.core.operations.procedures.pods import CommandTarget
 from services.core.rules.apply import carry
 
 SECONDS = 60
+SWITCHOVER_SECONDS = 10  # a change or a restart may be the repair of a server that hangs
 
 
 def name_losses(
@@ -33,7 +38,19 @@ def name_losses(
     return [one.text for one in found if operation in one.blocks]
 
 
-def _ask(kubernetes: KubernetesGateway, service: Service, component: str, command: list[str]) -> tuple[list[str], str]:
+def switchover_losses(kubernetes: KubernetesGateway, service: Service, definition: Mapping[str, Any]) -> list[str]:
+    """Return what the service would lose if its leader moved; if it cannot be asked, what any service would."""
+    if declared := definition["carry"].get("find"):
+        with suppress(GatewayError):
+            lines, problem = _ask(kubernetes, service, **declared, seconds=SWITCHOVER_SECONDS)
+            if not problem:
+                return [loss.text for loss in carry.found(definition, "switchover", lines)]
+    return carry.notes(definition, "switchover")
+
+
+def _ask(
+    kubernetes: KubernetesGateway, service: Service, component: str, command: list[str], seconds: int = SECONDS
+) -> tuple[list[str], str]:
     """Return the lines of all ready pods, and why they are not complete."""
     target = CommandTarget.of(kubernetes, service, component)
     lines: list[str] = []
@@ -41,7 +58,7 @@ def _ask(kubernetes: KubernetesGateway, service: Service, component: str, comman
         return [], failures.check_without_answer(target.workload, "None of its pods is ready.")
     for pod in pods:
         try:
-            ran = target.run(pod, command, SECONDS)
+            ran = target.run(pod, command, seconds)
         except CommandTimedOut as timeout:
             return [], failures.check_without_answer(name_of(pod), timeout.detail)
         if ran.exit_code:

@@ -1,4 +1,4 @@
-"""The findings that only a change has: what it interrupts, and whether the nodes have room for what it adds."""
+"""The findings that only a change has: what it interrupts or loses, and whether the nodes have room for what it adds."""
 
 from __future__ import annotations
 
@@ -10,9 +10,10 @@ from anywhere.clusters.gateways import Gateways
 from anywhere.clusters.rules.findings import Finding
 from anywhere.kubernetes.gateway import Object
 from services.core.models import Service
-from services.core.operations.checks import fresh_inventory
+from services.core.operations.checks import carry_check, fresh_inventory
 from services.core.operations.release.desired_release import DesiredRelease
 from services.core.operations.release.uninstall_scope import applied_objects
+from services.core.rules.apply import carry, changes
 from services.core.rules.checks import preflight, preflight_findings
 from services.core.selectors import effective_values
 
@@ -24,7 +25,41 @@ def findings(
     objects: Sequence[Object],
     before: Sequence[Object] | None = None,
 ) -> list[Finding]:
-    """Return the findings for changing to `objects`; without the applied ones, `before`, only those of a disruption.
+    """Return the findings for changing to `objects`. `before` are the applied objects, if they were read already."""
+    checks = (_of_disruptions, _of_switchover)
+    return [finding for check in checks for finding in check(service, wanted, gateways, objects, before)]
+
+
+def _of_switchover(
+    service: Service,
+    wanted: DesiredRelease,
+    gateways: Gateways,
+    objects: Sequence[Object],
+    before: Sequence[Object] | None,
+) -> list[Finding]:
+    """Return what the service loses if the change moves its leader."""
+    definition = wanted.version.definition
+    if "switchover" not in definition.get("carry", {}):
+        return []
+    present = effective_values.last_working_values(service)
+    if not carry.can_switch_over(definition, present):
+        return []
+    if not carry.moves_leader(definition, present, wanted.merged):
+        applied = applied_objects(gateways, service.name, service.namespace) if before is None else before
+        if not changes.stops_pods(applied, objects, service.namespace):
+            return []
+    losses = carry_check.switchover_losses(gateways.kubernetes, service, definition)
+    return [preflight_findings.switchover_loss(text) for text in losses]
+
+
+def _of_disruptions(
+    service: Service,
+    wanted: DesiredRelease,
+    gateways: Gateways,
+    objects: Sequence[Object],
+    before: Sequence[Object] | None,
+) -> list[Finding]:
+    """Return the disruptions and the lack of capacity; without `before`, the latter only for a disruption.
 
     A lack of capacity refuses only a disruption with `needsRoom`. Other changes can wait for an autoscaler's node.
     """

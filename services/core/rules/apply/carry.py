@@ -1,4 +1,4 @@
-"""What a package says does not survive a restore, a promotion, a move or a major upgrade: its `carry`. Pure."""
+"""What a package says does not survive a restore, a promotion, a move, an upgrade or a switchover: its `carry`. Pure."""
 
 from __future__ import annotations
 
@@ -6,7 +6,9 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any, Literal
 
-Transfer = Literal["restore", "promotion", "move", "upgrade"]
+from catalog.rules.values import find, holds
+
+Transfer = Literal["restore", "promotion", "move", "upgrade", "switchover"]
 NAMED = 5  # things of one kind
 
 
@@ -26,6 +28,17 @@ def losses(definition: Mapping[str, Any], transfer: Transfer) -> list[Mapping[st
 def notes(definition: Mapping[str, Any], transfer: Transfer) -> list[str]:
     """Return what any service of the package would lose, for a plan that asks no cluster."""
     return [one["text"] for one in losses(definition, transfer)]
+
+
+def can_switch_over(definition: Mapping[str, Any], values: Mapping[str, Any]) -> bool:
+    """Return whether a restart of a service with these values may move its leader, and lose something by that."""
+    declared = definition.get("carry", {}).get("switchover")
+    return declared is not None and holds(declared, values)
+
+
+def moves_leader(definition: Mapping[str, Any], before: Mapping[str, Any], after: Mapping[str, Any]) -> bool:
+    """Return whether a value differs whose change switches over."""
+    return any(find(before, path) != find(after, path) for path in definition["carry"]["switchover"].get("values", ()))
 
 
 def found(definition: Mapping[str, Any], transfer: Transfer, lines: Iterable[str]) -> list[Loss]:

@@ -136,6 +136,12 @@ def changed(live: Object, wanted: Object, namespace: str, refused: str = "") -> 
     return ObjectChange(kind, name, where, "change", text, effect, severity, refused)
 
 
+def stops_pods(before: Sequence[Object], after: Sequence[Object], namespace: str) -> bool:
+    """Return whether a workload that both manifests have restarts or removes pods."""
+    applied = {key_of(obj, namespace): obj for obj in before if obj.get("kind") in ROLLED_OUT}
+    return any(_effect(old, obj)[1] == "restart" for obj in after if (old := applied.get(key_of(obj, namespace))))
+
+
 def _creates(obj: Object) -> str:
     count = pod_count(obj)
     return f"Starts {_pods(count)}" if count else f"Creates the {obj.get('kind')}"

@@ -295,6 +295,11 @@ def disruption(text: str) -> Finding:
     return Finding("warning", "preflight.disruption", "This change interrupts clients", text)
 
 
+def switchover_loss(text: str) -> Finding:
+    """Return the finding of something that a service loses if a change moves its leader."""
+    return Finding("warning", "preflight.switchover_loss", "This change may switch over to another server", text)
+
+
 def pod_too_large(pod: str, shortages: Sequence[str]) -> Finding:
     """Return the finding of a pod that fits on no node."""
     return Finding(
