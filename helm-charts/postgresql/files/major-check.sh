@@ -3,6 +3,7 @@
 # It only reads. pg_upgrade --check cannot run here: it needs the programs of both versions.
 set -euo pipefail
 shopt -s inherit_errexit
+# shellcheck source=servers.sh
 . /etc/postgresql/conf/servers.sh
 
 ask() {

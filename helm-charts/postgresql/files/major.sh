@@ -5,6 +5,7 @@
 # The other servers copy from server 0. UPGRADE_FROM is the major version that ran before.
 set -euo pipefail
 umask 077
+# shellcheck source=servers.sh
 . /etc/postgresql/conf/servers.sh
 trap stopping TERM INT
 old=$VOLUME/pgdata new=$VOLUME/18 partial=$VOLUME/converting programs=/previous

@@ -76,7 +76,7 @@ def can_be_copied(leader: str) -> bool:
 def drop_superseded_slots(leader: Callable[[], str]) -> None:
     """Drop this replica's own logical slots that the primary has as failover slots, so that it synchronizes those.
 
-    A former primary keeps its slots. PostgreSQL then synchronizes none, and the stale one holds back the primary's vacuum.
+    A former primary keeps its slots. PostgreSQL then synchronizes none, and the stale one holds back vacuum.
     """
     names = "SELECT array_agg(slot_name::text) FROM pg_replication_slots WHERE slot_type = 'logical' AND NOT temporary"
     if not (own := _slots(f"{names} AND NOT synced AND NOT active")) or not (primary := leader()):

@@ -1,4 +1,4 @@
-"""The findings that only a change has: what it interrupts or loses, and whether the nodes have room for what it adds."""
+"""The findings that only a change has: what it interrupts or loses, and whether the nodes have room for it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a package says does not survive a restore, a promotion, a move, an upgrade or a switchover: its `carry`. Pure."""
+"""What a package says is lost by a restore, a promotion, a move, an upgrade or a switchover: its `carry`. Pure."""
 
 from __future__ import annotations
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from practice.simulated import STDOUT, SimulatedResult
 from catalog.models import Version
+from practice.simulated import STDOUT, SimulatedResult
 from services.core.actions import service_requests
 from tests.services.core.operations.conftest import finish, inventory, render
 from tests.services.core.operations.disruptions import declare_disruption
