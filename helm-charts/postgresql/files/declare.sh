@@ -2,7 +2,6 @@
 # Makes the server match the file `declarations`: declare.sh all | inside DATABASE. It drops users, and never a database or an extension.
 #   database NAME OWNER | extension NAME | user NAME DATABASE main|owner|write|read | login NAME USER [PASSWORD]
 # A user is a role, and also its own first login. Its second login is a member of it. A login without a password is closed.
-# What a login creates belongs to the role `acts_as`: its user, or with owner access the database's owner.
 set -euo pipefail
 auth=${AUTH_FOLDER:-/etc/postgresql/auth}
 PGPASSWORD=$(<"$auth/admin-password")
@@ -20,21 +19,9 @@ CREATE TEMP VIEW databases AS SELECT n, word[2] AS name, word[3] AS owner, left(
   FROM lines WHERE word[1] = 'database';
 CREATE TEMP VIEW users AS SELECT word[2] AS name, word[3] AS database, word[4] AS access, owner,
   CASE word[4] WHEN 'read' THEN read WHEN 'write' THEN write ELSE owner END AS grouping FROM lines JOIN databases ON name = word[3] WHERE word[1] = 'user';
-CREATE TEMP VIEW logins AS SELECT word[2] AS name, word[3] AS of, word[4] AS password, access, database,
-  CASE access WHEN 'owner' THEN owner ELSE name END AS acts_as
+CREATE TEMP VIEW logins AS SELECT word[2] AS name, word[3] AS of, word[4] AS password, access, CASE access WHEN 'owner' THEN owner ELSE name END AS acts_as
   FROM lines JOIN users ON name = word[3] WHERE word[1] = 'login';
 CREATE TEMP VIEW unlisted AS SELECT rolname::text AS name FROM pg_roles WHERE shobj_description(oid, 'pg_authid') = :'mark' AND rolname NOT IN (SELECT name FROM logins);
--- REASSIGN OWNED alone needs a lock for each large object, and fails when there are many.
-CREATE PROCEDURE pg_temp.reassign(former text, heir text) LANGUAGE plpgsql AS $$
-DECLARE batch text;
-BEGIN
-  FOR batch IN SELECT string_agg(format('ALTER LARGE OBJECT %s OWNER TO %I', oid, heir), ';') FROM pg_largeobject_metadata
-    WHERE lomowner = quote_ident(former)::regrole GROUP BY oid::bigint / 500 LOOP
-    EXECUTE batch;
-    COMMIT;
-  END LOOP;
-  EXECUTE format('REASSIGN OWNED BY %I TO %I', former, heir);
-END$$;
 SQL
 }
 
@@ -44,18 +31,6 @@ BEGIN;
 SELECT format('CREATE ROLE %I', name) FROM (SELECT owner FROM databases UNION SELECT grouping FROM users UNION SELECT name FROM logins) AS roles(name)
   WHERE name NOT IN (SELECT rolname FROM pg_roles) \gexec
 SELECT format('COMMENT ON ROLE %I IS %L', name, :'mark') FROM logins WHERE name <> of OR access <> 'main' \gexec
--- What was given by hand to a second login becomes its user's, so that the first login has it too.
-SELECT format('GRANT %s TO %I %s', roleid::regrole, of, CASE WHEN admin_option THEN 'WITH ADMIN OPTION' END),
-  CASE WHEN NOT admin_option THEN format('REVOKE %s FROM %I', roleid::regrole, name) END
-  FROM logins JOIN pg_auth_members ON member = quote_ident(name)::regrole WHERE name <> of AND NOT pg_has_role(roleid, of, 'MEMBER') \gexec
-SELECT format('ALTER ROLE %I %s', of, attribute), format('ALTER ROLE %I NO%s', name, attribute) FROM logins JOIN pg_roles ON rolname = name,
-  unnest('{SUPERUSER,CREATEDB,CREATEROLE,BYPASSRLS}'::text[], ARRAY[rolsuper, rolcreatedb, rolcreaterole, rolbypassrls]) AS t(attribute, has)
-  WHERE name <> of AND has \gexec
--- The server grants this too, but perhaps only after `inside` has looked for it.
-\getenv rights APP_RIGHTS
-\if :{?rights}
-  SELECT format('ALTER ROLE %I %s', name, :'rights') FROM users WHERE access = 'main' \gexec
-\endif
 SELECT format('REVOKE %I FROM %I', role.rolname, name) FROM users JOIN pg_roles own ON own.rolname = name JOIN pg_auth_members ON member = own.oid
   JOIN pg_roles role ON role.oid = roleid WHERE access <> 'main' AND role.rolname <> grouping
   AND (role.rolname ~ '_(owner|readers|writers)$' OR role.rolname IN (SELECT owner FROM databases)) \gexec
@@ -63,50 +38,10 @@ SELECT format('GRANT %I TO %I', grouping, name) FROM users WHERE access <> 'main
 SELECT format('GRANT %I TO %I', of, name) FROM logins WHERE name <> of \gexec
 SELECT format('ALTER ROLE %I %s PASSWORD %L', name, CASE WHEN password IS NULL THEN 'NOLOGIN' ELSE 'LOGIN' END, password) FROM logins \gexec
 SELECT format('ALTER ROLE %I NOLOGIN', name) FROM unlisted \gexec
-
--- Members inherit no settings, and no statement copies them. A login remembers in anywhere.inherited what it was given, which tells its
--- own changes apart. The keys are "DATABASE NAME", with 0 for all databases, and the two attributes that count at the login.
-CREATE TEMP VIEW entries AS SELECT pg_get_userbyid(setrole)::text AS name, setdatabase, setting, setdatabase || ' ' || split_part(setting, '=', 1) AS key,
-  setting ~ '^(role|anywhere\.(owner|inherited))=' OR setdatabase <> 0 AND setting ~ '^lo_compat_privileges=' AS is_managed
-  FROM pg_db_role_setting, unnest(setconfig) AS setting;
-CREATE FUNCTION pg_temp.settings(text) RETURNS jsonb RETURN (SELECT coalesce(jsonb_object_agg(key, setting), '{}') FROM entries WHERE name = $1 AND NOT is_managed);
-CREATE FUNCTION pg_temp.attributes(text) RETURNS jsonb RETURN (SELECT jsonb_strip_nulls(jsonb_build_object('replication', nullif(rolreplication, false),
-  'connections', nullif(rolconnlimit, -1))) FROM pg_roles WHERE rolname = $1);
-CREATE FUNCTION pg_temp.with_changes(login text, has jsonb, onto jsonb) RETURNS jsonb LANGUAGE sql AS $$
-  SELECT onto - array(SELECT jsonb_object_keys(given) EXCEPT SELECT jsonb_object_keys(has))
-    || (SELECT coalesce(jsonb_object_agg(key, value), '{}') FROM jsonb_each(has) WHERE given -> key IS DISTINCT FROM value)
-  FROM coalesce((SELECT substr(setting, 20)::jsonb FROM entries WHERE name = login AND key = '0 anywhere.inherited'), pg_temp.settings(login)) AS given $$;
-CREATE PROCEDURE pg_temp.store(login text, wanted jsonb) LANGUAGE plpgsql AS $$
-DECLARE kept jsonb := (SELECT coalesce(jsonb_object_agg(key, setting), '{}') FROM entries JOIN logins USING (name) LEFT JOIN pg_database ON datname = database
-  WHERE name = login AND is_managed AND setdatabase IN (0, pg_database.oid));
-BEGIN
-  DELETE FROM pg_db_role_setting WHERE setrole = quote_ident(login)::regrole;
-  INSERT INTO pg_db_role_setting SELECT split_part(key, ' ', 1)::oid, quote_ident(login)::regrole, array_agg(value) FROM jsonb_each_text(wanted || kept)
-    WHERE key LIKE '% %' GROUP BY 1;
-  EXECUTE format('ALTER ROLE %I %sREPLICATION CONNECTION LIMIT %s', login, CASE WHEN NOT wanted ? 'replication' THEN 'NO' END,
-    coalesce((wanted ->> 'connections')::int, -1));
-END$$;
-DO $$
-DECLARE first record; second text; wanted jsonb;
-BEGIN
-  FOR first IN SELECT name, acts_as FROM logins WHERE name = of ORDER BY name <> acts_as LOOP
-    second := (SELECT name FROM logins WHERE of = first.name AND name <> of);
-    wanted := pg_temp.settings(first.name) || pg_temp.attributes(first.name);
-    IF second IS NOT NULL THEN
-      wanted := pg_temp.with_changes(second, pg_temp.settings(second) || pg_temp.attributes(second), wanted);
-    END IF;
-    IF first.name <> first.acts_as THEN
-      wanted := pg_temp.with_changes(first.name, wanted, pg_temp.settings(first.acts_as));
-      EXECUTE format('ALTER ROLE %I SET anywhere.inherited = %L', first.name, pg_temp.settings(first.acts_as));
-    END IF;
-    CALL pg_temp.store(first.name, wanted);
-    CONTINUE WHEN second IS NULL;
-    CALL pg_temp.store(second, wanted);
-    EXECUTE format('ALTER ROLE %I SET anywhere.inherited = %L', second, wanted);
-  END LOOP;
-END$$;
-
--- For its own database, `logins_inside` overrides this.
+-- A login acts as another role, so that what it creates outlasts it. Settings are not inherited, and no statement copies them.
+DELETE FROM pg_db_role_setting WHERE setrole IN (SELECT quote_ident(name)::regrole FROM logins WHERE name <> acts_as);
+INSERT INTO pg_db_role_setting SELECT setdatabase, quote_ident(name)::regrole, setconfig FROM pg_db_role_setting
+  JOIN logins ON setrole = quote_ident(acts_as)::regrole WHERE name <> acts_as;
 SELECT format('ALTER ROLE %I %s', name, CASE name WHEN acts_as THEN 'RESET role' ELSE format('SET role = %I', acts_as) END) FROM logins \gexec
 COMMIT;
 SELECT format('CREATE DATABASE %I OWNER %I', name, owner) FROM databases WHERE name NOT IN (SELECT datname FROM pg_database) \gexec
@@ -117,49 +52,8 @@ SELECT format('DO $$BEGIN RAISE %L; END$$', format('The database %s was made by 
 SQL
 }
 
-# Takes a database. There a login is itself, and only its DDL runs as `acts_as`. It has a whole session in that role, or in its user's,
-# where the role has something that a member does not inherit. An owner that has been itself stays so: rows may have its name by now.
-logins_inside() {
-  local members
-  members=$(sql "$1" <<<"SELECT name FROM logins WHERE database = current_database() AND name <> acts_as") || return
-  [ -z "$members" ] || PGDATABASE=$1 bash "${BASH_SOURCE%/*}/act-as-owner.sh" || return
-  sql "$1" <<'SQL'
-CREATE TEMP VIEW traits AS SELECT rolname::text AS name, rolsuper OR rolcreatedb OR rolcreaterole OR rolbypassrls AS has_attributes,
-  EXISTS (SELECT FROM pg_policy) OR EXISTS (SELECT FROM pg_namespace WHERE nspname = rolname)
-    OR EXISTS (SELECT FROM pg_user_mapping WHERE umuser = pg_roles.oid) AS needs_name,
-  EXISTS (SELECT FROM pg_db_role_setting JOIN pg_database ON pg_database.oid = setdatabase
-    WHERE setrole = pg_roles.oid AND datname = current_database() AND 'role=none' = ANY (setconfig)) AS was_itself FROM pg_roles;
-CREATE TEMP TABLE sessions AS SELECT logins.name, acts_as, access, CASE
-    WHEN target.has_attributes OR target.needs_name AND NOT own.was_itself THEN acts_as
-    WHEN logins.name <> of AND (own.has_attributes OR own.needs_name) THEN of ELSE 'none' END AS role
-  FROM logins JOIN traits own ON own.name = of JOIN traits target ON target.name = acts_as WHERE database = current_database();
-BEGIN;
-SELECT format('ALTER ROLE %I IN DATABASE %I %s', name, current_database(), change) FROM sessions, unnest(CASE
-  WHEN name = acts_as THEN '{RESET role, RESET anywhere.owner}'
-  ELSE ARRAY[format('SET role = %I', role), format('SET anywhere.owner = %L', acts_as)] END) AS change \gexec
--- A large object is created without DDL, so it belongs to the login. This opens it to the other owners.
-SELECT format('ALTER ROLE %I IN DATABASE %I SET lo_compat_privileges = on', name, current_database()) FROM sessions
-  WHERE access IN ('main', 'owner') AND EXISTS (SELECT FROM sessions WHERE access IN ('main', 'owner') AND acts_as NOT IN (name, role)) \gexec
-SELECT format('ALTER ROLE %I IN DATABASE %I RESET lo_compat_privileges', name, current_database()) FROM sessions WHERE access IN ('read', 'write') \gexec
-COMMIT;
-
--- What a second login owns or was granted passes to its user.
-SELECT format('CALL pg_temp.reassign(%L, %L)', name, acts_as) FROM logins WHERE name <> of \gexec
-SELECT format('GRANT %s %s ON %s TO %I %s', privilege_type, columns, object, of, CASE WHEN is_grantable THEN 'WITH GRANT OPTION' END),
-  CASE WHEN NOT is_grantable THEN format('REVOKE %s %s ON %s FROM %I', privilege_type, columns, object, name) END
-  FROM (SELECT oid::regclass::text, '', relacl FROM pg_class WHERE relpersistence <> 't'
-    UNION ALL SELECT attrelid::regclass::text, format('(%I)', attname), attacl FROM pg_attribute WHERE attacl IS NOT NULL AND NOT attisdropped
-    UNION ALL SELECT 'SCHEMA ' || oid::regnamespace, '', nspacl FROM pg_namespace
-    UNION ALL SELECT 'ROUTINE ' || oid::regprocedure, '', proacl FROM pg_proc WHERE proacl IS NOT NULL
-    UNION ALL SELECT format('FOREIGN SERVER %I', srvname), '', srvacl FROM pg_foreign_server
-    UNION ALL SELECT format('DATABASE %I', datname), '', datacl FROM pg_database) AS objects(object, columns, acl), aclexplode(acl)
-  JOIN logins ON grantee = quote_ident(name)::regrole WHERE name <> of \gexec
-SQL
-}
-
 # Takes a database: its extensions, and the rights of its readers and writers, also to what its owner creates later.
 inside() {
-  logins_inside "$1" || return
   sql "$1" <<'SQL'
 SELECT format('DO $$BEGIN RAISE %L; END$$', format('The server has no extension %s. Remove it from extensions; pgvector is called vector.', word[2]))
   FROM lines WHERE word[1] = 'extension' AND word[2] NOT IN (SELECT name FROM pg_available_extensions) \gexec
@@ -195,7 +89,7 @@ close() {
   [ -n "$(sql postgres <<<"SELECT name FROM unlisted")" ] || return 0
   while IFS= read -r database; do
     PGDATABASE=$database sql "" <<'SQL' || return
-SELECT format('CALL pg_temp.reassign(%L, %L)', name, coalesce((SELECT rolname FROM pg_database JOIN pg_roles ON pg_roles.oid = datdba
+SELECT format('REASSIGN OWNED BY %I TO %I', name, coalesce((SELECT rolname FROM pg_database JOIN pg_roles ON pg_roles.oid = datdba
   WHERE datname = current_database() AND NOT rolsuper), (SELECT owner FROM databases WHERE n = 1))), format('DROP OWNED BY %I', name) FROM unlisted \gexec
 SQL
   done < <(sql postgres <<<"SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2")

@@ -98,10 +98,6 @@ convert_copy() {
   pg_upgrade $method --username postgres --socketdir $socket --old-bindir "$old_bin" --new-bindir $programs/new \
     --old-datadir "$old" --new-datadir "$data" --old-options "$old_options" --new-options "$new_options"
   pg_ctl start -D "$data" -t 3600 -l trial.log -o "$new_options"
-  psql -XAtq -h $socket -U postgres -c "SELECT DISTINCT datname FROM pg_db_role_setting JOIN pg_database ON oid = setdatabase, unnest(setconfig) AS setting
-    WHERE setting LIKE 'anywhere.owner=%'" | while IFS= read -r database; do
-    PGHOST=$socket PGUSER=postgres PGDATABASE=$database bash $settings/act-as-owner.sh
-  done
   vacuumdb -h $socket -U postgres --all --analyze-only --missing-stats-only || say "some tables have no statistics yet: run ANALYZE"
   pg_ctl stop -D "$data" -m fast -t 3600
   # The archive of 17 accepts the database under its new identifier.

@@ -29,9 +29,9 @@ SELECT format('warning: The source sorts text as %s, and this service as en_US.u
   FROM pg_database WHERE datname = current_database() AND datcollate !~* '^en_US\.utf-?8$';
 SELECT 'warning: These settings of the database or the user are not imported: ' || string_agg(DISTINCT split_part(setting, '=', 1), ', ')
   FROM pg_db_role_setting, unnest(setconfig) setting WHERE setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))
-    AND setrole IN (0, quote_ident(session_user)::regrole) AND setting !~ '^(search_path=|anywhere\.)' HAVING count(*) > 0;
+    AND setrole IN (0, quote_ident(session_user)::regrole) AND setting NOT LIKE 'search\_path=%' HAVING count(*) > 0;
 SELECT 'warning: These are not imported: ' || string_agg(what, ', ') FROM (
-  SELECT 'event trigger ' || evtname FROM pg_event_trigger WHERE evtname NOT LIKE 'anywhere\_ddl\_%'
+  SELECT 'event trigger ' || evtname FROM pg_event_trigger
   UNION ALL SELECT 'publication ' || pubname FROM pg_publication WHERE pubname <> :'name'
   UNION ALL SELECT 'subscription ' || subname FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database()
 ) left_out (what) HAVING count(*) > 0;

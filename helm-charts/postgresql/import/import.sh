@@ -24,9 +24,6 @@ unsubscribe() {
 }
 rights_taken="ALTER ROLE :\"app\" NOBYPASSRLS; REVOKE SET ON PARAMETER session_replication_role FROM :\"app\"; DROP ROLE IF EXISTS :name;"
 
-# The declared extensions and rights went with the former database. How its logins act depends on the rights that an import takes back.
-declare_again() { [ ! -e /etc/postgresql/conf/declare.sh ] || PGHOST=$HOST bash /etc/postgresql/conf/declare.sh inside "$APP_DATABASE"; }
-
 clean_source() {
   [ -n "${SOURCE_HOST:-}" ] || return 0
   for _ in $(seq 10); do
@@ -86,7 +83,8 @@ load() {
   empty
   "${dump[@]}" --schema-only "--snapshot=$1" | create_extensions_and_roles
   "${dump[@]}" "--snapshot=$1" "${left_out[@]}" | options="-c synchronous_commit=off" restore
-  declare_again
+  # The declared extensions and rights went with the former database.
+  [ ! -e /etc/postgresql/conf/declare.sh ] || PGHOST=$HOST bash /etc/postgresql/conf/declare.sh inside "$APP_DATABASE"
   # Queries find their tables by the search path that the source's user had.
   path=$(theirs sql <<<"SELECT substr(setting, 13) FROM pg_db_role_setting, unnest(setconfig) setting WHERE setting LIKE 'search\\_path=%'
     AND setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database())) AND setrole IN (0, quote_ident(session_user)::regrole)
@@ -237,7 +235,6 @@ end_import() {
     options="-c row_security=on" owner sql <<<"SELECT format('REFRESH MATERIALIZED VIEW %s', oid::regclass) FROM pg_class
       WHERE relkind = 'm' AND relispopulated AND pg_has_role(relowner, 'USAGE') ORDER BY oid \\gexec" || echo "warning: Not all materialized views could be refreshed."
   else analyze; fi
-  declare_again || echo "warning: The rights of the declared users could not be applied. They are at the next change of the users."
   echo "finished: yes"
 }
 

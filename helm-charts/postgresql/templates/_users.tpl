@@ -73,10 +73,7 @@ containers:
       {{- if and (not (include "postgresql.hasPatroni" .)) (include "common.remembered" (dict "context" . "key" "follows")) }}
       - {name: PROMOTES, value: "yes"}
       {{- end }}
-      {{- if .Values.auth.createDatabases }}
-      - {name: APP_RIGHTS, value: CREATEDB}
-      {{- end }}
-      - {name: CHECKSUM, value: {{ include "common.checksum" (cat (include "postgresql.declarations" .) (include "postgresql.adminPassword" .) (.Files.Glob "files/{declare,act-as-owner}.sh").AsConfig) }}}
+      - {name: CHECKSUM, value: {{ include "common.checksum" (cat (include "postgresql.declarations" .) (include "postgresql.adminPassword" .) (.Files.Get "files/declare.sh")) }}}
     resources:
       requests: {cpu: 10m, memory: 48Mi}
       limits: {memory: 48Mi}

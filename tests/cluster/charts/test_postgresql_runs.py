@@ -114,15 +114,6 @@ def test_a_reinstall_with_a_new_password_accepts_it(orders: Release) -> None:
     ) == [(True,)]
 
 
-def test_a_rotated_login_sees_its_query_has_its_defaults_and_creates_for_its_user(orders: Release) -> None:
-    query(orders, "ALTER ROLE CURRENT_USER SET statement_timeout = '5min'")
-    orders.bring_up({"logins": {"app": {"slot": "b"}}, "auth": {"loginPasswords": '{"app.b": "The-second-one"}'}})
-    query(orders, "CREATE TABLE later ()")
-    own = """SELECT usename, left(query, 6), current_setting('statement_timeout'), tableowner
-        FROM pg_stat_activity, pg_tables WHERE pid = pg_backend_pid() AND tablename = 'later'"""
-    assert query(orders, own) == [("app_b", "SELECT", "5min", "app")]
-
-
 def test_data_of_17_is_protected_from_18_with_and_without_the_recorded_version(
     release: Callable[[str, str], Release],
 ) -> None:

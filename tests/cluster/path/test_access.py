@@ -113,13 +113,12 @@ def test_one_server_gets_users_databases_a_pooler_and_a_public_address(aw, kubec
 
     done(aw, "databases", "create", name, "shop")
     done(aw, "users", "create", name, "shop", "--access", "owner", "--database", "shop")
-    owner = "CREATE TABLE own (); SELECT tableowner FROM pg_tables WHERE tablename = 'own'"
-    assert "shop_owner" in aw.run("connect", name, "--database", "shop", "--exec", "psql", "-Atc", owner)
+    assert "shop_owner" in aw.run("connect", name, "--database", "shop", "--exec", "psql", "-Atc", "SELECT user")
     with closing(outside.connect(reader, port=6432)) as idle:
         done(aw, "users", "rotate", name, "--all")
         aw.wait_for(lambda: select([idle], [], [], 0)[0], 20, "the pooler ends the client of a closed login")
     assert [outside.answers(login, port=port) for login in (main, reader) for port in (5432, 6432)] == [None] * 4
-    assert outside.sql(outside.login(), "SELECT current_user, id FROM later", port=6432) == [("app_b", 1)]
+    assert outside.sql(outside.login(), "SELECT current_user, id FROM later", port=6432) == [("app", 1)]
     assert outside.answers(outside.login("--user", "report_reader"), "SELECT id FROM later")
     done(aw, "users", "delete", name, "shop", "--yes")
     done(aw, "databases", "delete", name, "shop", "--yes", "--skip-backup")
