@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from services.core.models import Service
-from services.core.rules.providers.causes import without_install_error
+from services.core.rules.providers.causes import without_quotes
 from services.metrics.live.metrics import read_metrics
 
 FIELDS = ("state", "from", "to", "step", "times", "now")
@@ -27,7 +27,7 @@ def metrics_for_provider(service: Service, start: float, end: float) -> dict[str
     marks = [mark for mark in metrics["marks"] if mark["kind"] == "health"]
     return {name: metrics[name] for name in FIELDS} | {
         "panels": panels,
-        "marks": [mark | {"title": without_install_error(mark["title"])} for mark in marks],
+        "marks": [mark | {"title": without_quotes(mark["title"])} for mark in marks],
         "detail": DETAILS.get(metrics["state"], ""),
         "source": "",
         "hint": None,

@@ -152,7 +152,7 @@ def _observe(
         found.objects, found.pods, found.claims, found.events, now,
         missing=missing, progressing_since=progressing_since,
     )  # fmt: skip
-    health = maintenance.judge(health, found, now)
+    health = maintenance.judge(health, found, now, lacks_failover=cache.services[service].lacks_failover)
     shown.maintenance = None if is_at_rest(health, found) else maintenance
     was_crashing = shown.verdict in (FAILED, DEGRADED) and shown.code.startswith("container.")
     if was_crashing and health.verdict == PROGRESSING and any(just_restarted(pod, now) for pod in found.pods):

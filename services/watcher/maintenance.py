@@ -30,7 +30,7 @@ class Maintenance:
     nodes: dict[tuple[str, str], str] = field(default_factory=dict)  # by workload, the node of its last eviction
     seen_at: datetime | None = None  # the time until then is not held against the pods' start
 
-    def judge(self, health: Health, found: CachedObjects, now: datetime) -> Health:
+    def judge(self, health: Health, found: CachedObjects, now: datetime, *, lacks_failover: bool) -> Health:
         """Return the health with the maintenance as its reason, if that explains it."""
         if evicted := [pod for pod in found.pods if is_evicted(pod)]:
             self.nodes |= {controller_of(pod): text_at(pod, "spec", "nodeName") for pod in evicted}
@@ -47,7 +47,9 @@ class Maintenance:
         causes = all_causes(found.objects, found.pods, found.events, found.claims, now)
         problems = [one for one in causes if one.code != "container.not_ready"]
         groups, _ = group_by_workload(found.objects, found.pods)
-        covered = {name_of(pod) for one in groups if counts(one.workload).ready for pod in one.pods}
+        covered = {
+            name_of(pod) for one in groups if counts(one.workload).ready and not lacks_failover for pod in one.pods
+        }
         if all(self._explains(one, pods) and one.name in covered and _is_new(pods[one.name], now) for one in problems):
             self.seen_at = now
             return Health(PROGRESSING, MAINTENANCE, f"{text}: {name_of(waiting)} waits while the other pods serve.")

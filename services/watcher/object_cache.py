@@ -51,6 +51,7 @@ class WatchedService:
     is_unmarked: bool = True  # its release was created by an earlier portal and has no owner label
     roles: tuple[WriteRule, ...] = ()
     stall_probe: StallProbe | None = None
+    lacks_failover: bool = False  # its package says that the other members do not take over from a lost one
     leaders: Mapping[str, Sequence[str]] = field(default_factory=dict, compare=False)  # as stored, by workload
     procedure: str = ""  # the id of its last operation, if that is a procedure that has succeeded
     probed: tuple[str, str] = ("", "")  # the verdict and reason of a problem that its last probe found

@@ -126,6 +126,7 @@ def _roles(versions: Mapping[UUID, tuple[UUID, UUID | None]]) -> dict[UUID, dict
         found[id_] = {
             "roles": rules,
             "stall_probe": roles.stall_probe(chart.definition, merged, name, namespace, rules),
+            "lacks_failover": roles.lacks_failover(chart.definition, merged),
             "leaders": leaders or {},
             "procedure": str(operation) if (kind, state) == ("procedure", "succeeded") else "",
         }

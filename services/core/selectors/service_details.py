@@ -24,7 +24,7 @@ from services.core.rules.network import connection, gateways
 from services.core.rules.network.corrected_binding import corrected
 from services.core.rules.procedures import commands
 from services.core.rules.procedures.procedures import offered
-from services.core.rules.providers.causes import title_of, without_install_error
+from services.core.rules.providers.causes import title_of, without_quotes
 from services.core.rules.values import conditions
 from services.core.selectors.attention import failure_reason
 from services.core.selectors.effective_values import merged_values
@@ -186,7 +186,7 @@ def events(service: Service, limit: int = 200, *, for_provider: bool = False) ->
             "level": s.level,
             "reason": s.reason,
             "object": s.object,
-            "message": without_install_error(s.message) if for_provider else s.message,
+            "message": without_quotes(s.message) if for_provider else s.message,
             "count": s.count,
         }  # fmt: skip
         for s in Sighting.objects.filter(service=service, kind__in=("cluster", "health")).order_by("-at")[:limit]

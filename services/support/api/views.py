@@ -18,7 +18,7 @@ from services.core import access as services
 from services.core.api.serializers.observing import ObjectsOut, ServiceEventOut
 from services.core.live.pods import LogTarget
 from services.core.models import Service, Verdict
-from services.core.rules.providers.causes import without_install_error
+from services.core.rules.providers.causes import without_quotes
 from services.core.selectors import service_details
 from services.logs.api.views import LogsOut, read_page
 from services.logs.live.reader import LogRequest
@@ -112,7 +112,7 @@ class ShownServiceOut(Out):
 
     def get_reason(self, service: Any) -> str:
         """Return the reason of its verdict."""
-        return without_install_error(service.reason)
+        return without_quotes(service.reason)
 
     def get_kubernetes(self, service: Any) -> str:
         """Return the Kubernetes version of the service's cluster."""

@@ -20,6 +20,7 @@ from anywhere.lib.times import require_time
 from catalog.models import Package, Version
 from catalog.rules.values import overlay
 from services.core.rules.observing import availability, roles
+from services.core.rules.providers.causes import without_quotes
 from services.watcher import questions, records, uptime
 from services.watcher.health_updates import ShownHealth, evaluate
 from services.watcher.heartbeats import Heartbeats
@@ -225,6 +226,17 @@ def test_the_only_server_fails_when_its_node_is_drained():
     evict(scene, 0)
     leave_unscheduled(scene, 0, CORDONED)
     assert scene.wait(30) == ("failed", "placement.volume_elsewhere") and "node0" in scene.shown.reason
+
+
+@pytest.mark.parametrize(("copies", "verdict"), [(1, "degraded"), (2, "progressing")])
+def test_a_drain_is_maintenance_only_where_the_others_take_over(copies, verdict):
+    values = {"replicas": 2, "copies": copies, **{part: {"replicas": 3} for part in ("volume", "filer", "master")}}
+    scene = postgresql()
+    lacks_failover = roles.lacks_failover(definition_of("object-store"), values)
+    scene.cache.set_services([replace(scene.cache.services[scene.id], lacks_failover=lacks_failover)])
+    evict(scene, 1)
+    leave_unscheduled(scene, 1, CORDONED)
+    assert scene.wait(60)[0] == verdict and "node1" in scene.shown.reason
 
 
 def test_maintenance_hides_neither_a_crash_nor_a_failed_probe():
@@ -446,6 +458,7 @@ def test_a_crash_is_explained_by_its_log(monkeypatch, log, message, said, has_vo
     scene.wait(1)
     ask(scene, Pods({}, log.encode()), monkeypatch)
     assert scene.wait(1) == ("failed", "container.exited") and scene.shown.reason == f"Container server exited 1{said}"
+    assert without_quotes(scene.shown.reason) == "Container server exited 1."
 
 
 @pytest.mark.django_db

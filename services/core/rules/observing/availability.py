@@ -50,10 +50,10 @@ def measure(
 
     Waiting for the first pod after an install, a suspension or an undone uninstall is not downtime. An outage lasts
     until the service is seen up again. With `is_new` the changes begin with the install, and nothing counts until the
-    service is first healthy: parts of it come up, and may fail, before it has ever served.
+    service is first healthy or degraded: parts of it come up, and may fail, before it has ever served.
     """
     if is_new:
-        changes = list(dropwhile(lambda change: change[1] != "healthy", changes))
+        changes = list(dropwhile(lambda change: change[1] not in ("healthy", "degraded"), changes))
     periods = groupby(_counted(changes, start, end, disjoint(pauses)), key=lambda period: period[0])
     runs = [(is_down, sum(length.total_seconds() for _, length in group)) for is_down, group in periods]
     outages = [seconds for is_down, seconds in runs if is_down]

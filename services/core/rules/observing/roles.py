@@ -87,6 +87,12 @@ def declared(definition: Entry, values: Entry, release: str) -> tuple[WriteRule,
     return tuple(found)
 
 
+def lacks_failover(definition: Entry, values: Entry) -> bool:
+    """Return whether the package declares that with these values no member takes over from a lost one."""
+    entries = conditions.in_force(definition.get("failover"), values)
+    return next((entry["mode"] == "none" for entry in entries), False)
+
+
 def stall_probe(
     definition: Entry, values: Entry, release: str, namespace: str, rules: tuple[WriteRule, ...]
 ) -> StallProbe | None:

@@ -5,6 +5,9 @@ Error titles name images, objects and values of the organization that owns the s
 
 from __future__ import annotations
 
+import re
+
+_EXITED = r"[Cc]ontainer \S+ (exited -?\d+|keeps exiting and is restarted)"
 TITLES = {
     "archive.too_large": "The chart and its values are too large",
     "backup.failing": "Its backups fail or are late",
@@ -140,10 +143,10 @@ def title_of(code: str) -> str:
     return TITLES.get(code) or AREAS.get(code.partition(".")[0], OTHER)
 
 
-def without_install_error(text: str) -> str:
-    """Return a text that ends with the reason of a verdict, as a provider may read it."""
-    before, found, _ = text.partition(INSTALL_FAILED)
-    return f"{before}{found}." if found else text
+def without_quotes(text: str) -> str:
+    """Return a text that ends with the reason of a verdict, without what that quotes from an error or a log."""
+    before_quote = re.search(rf"{re.escape(INSTALL_FAILED)}|{_EXITED}(?=: )", text)
+    return f"{text[: before_quote.end()]}." if before_quote else text
 
 
 def is_on_customer_side(code: str) -> bool:

@@ -79,12 +79,13 @@ def test_a_restart_is_downtime_and_a_rolling_update_is_not(service):
     assert minutes_of(service) == (20, 2)
 
 
-def test_a_first_start_is_not_downtime(service):
+@pytest.mark.parametrize("serving", ["healthy", "degraded"])
+def test_a_first_start_is_not_downtime(service, serving):
     watch(service, "progressing", 30, 28)
     watch(service, "progressing", 28, 25, ready=0)
     watch(service, "failed", 25, 20)
     assert minutes_of(service) == (0, 0)
-    watch(service, "healthy", 20, 5)
+    watch(service, serving, 20, 5)
     watch(service, "failed", 5, 4)
     watch(service, "healthy", 4, 0)
     assert minutes_of(service) == (20, 1)
