@@ -13,6 +13,7 @@ from anywhere.accounts.actions import write_audit
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import Gateways
 from anywhere.clusters.models import Cluster
+from anywhere.clusters.selectors import facts_of
 from anywhere.helm import storage
 from anywhere.helm.errors import InvalidChart
 from anywhere.helm.found_releases import (
@@ -48,7 +49,7 @@ from services.core.operations.apply.apply_desired_state import save_revision
 from services.core.operations.checks import plan
 from services.core.operations.release import binding, desired_release, ownership, recovery, rendering
 from services.core.operations.release.live_objects import read_live_objects
-from services.core.rules.values import found_secrets
+from services.core.rules.values import cluster_layer, found_secrets
 from services.core.selectors import effective_values, free_names
 from services.policies.kinds import upkeep
 
@@ -187,6 +188,10 @@ def _save(
     archive = backup_selectors.declared_archive(choice.version)
     if release.owner and archive and not effective_values.is_standby(service):  # its portal had added these values
         service.values = archives.without_added(archive, service.values)
+    service.cluster_facts, service.values = cluster_layer.separated(
+        facts_of(cluster), choice.version.values, choice.version.schema,
+        effective_values.plan_values(choice.version, choice.plan), service.values,
+    )  # fmt: skip
     service.rendered_secrets = sorted(found_secrets.in_objects(objects))
     run.secrets |= service.secret_texts
     service.binding = binding.read(service, gateways, storage.manifest_of(record), release.revision)

@@ -7,6 +7,7 @@ from datetime import datetime
 from typing import Any
 
 from anywhere.clusters import selectors as clusters
+from anywhere.clusters.rules.facts import DEFAULT_DOMAIN
 from anywhere.operations.models import FINAL, Operation
 from catalog.models import Version
 from catalog.rules.definition import is_application
@@ -49,8 +50,8 @@ def current_facts(service: Service) -> dict[str, Any]:
 
 
 def dns_domain(service: Service) -> str:
-    """Return the suffix of a service's addresses: the one that a person has set for it, else its cluster's."""
-    return str(service.values.get("clusterDomain") or clusters.dns_domain(service.cluster))
+    """Return the suffix of a service's addresses: as a person has set it, else as it was installed."""
+    return str(service.values.get("clusterDomain") or service.cluster_facts.get("dns_domain") or DEFAULT_DOMAIN)
 
 
 def is_standby(service: Service) -> bool:

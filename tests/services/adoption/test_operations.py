@@ -7,11 +7,13 @@ import subprocess
 
 import pytest
 
+from anywhere.clusters.models import Cluster
 from anywhere.helm import storage
 from catalog.publishing.actions import publish_archive
 from services.adoption import errors
 from services.adoption.live import found_releases
 from services.core.models import Service
+from services.core.operations.release import desired_release
 from services.sets.live import describe
 from tests.catalog.archives import CHART, chart
 from tests.services.adoption.releases import PLAIN, SECRET, SETTINGS, adopt, change_note
@@ -63,6 +65,17 @@ def test_a_release_with_an_object_that_an_upgrade_does_not_render_is_refused(ser
     by_hand({"templates/secret.yaml": f"{{{{ if .Release.IsInstall }}}}\n{SECRET}{{{{ end }}}}"})
     assert adopt(service).error["detail"] == errors.objects_would_be_deleted(["Secret login"]).detail
     assert not Service.objects.filter(name="shop").exists()
+
+
+def test_values_of_the_clusters_layer_become_facts_and_other_facts_are_not_taken(service, by_hand):
+    defaults = "{clusterDomain: cluster.local, global: {imageRegistry: ''}, index: 'https://pypi.org/simple'}"
+    by_hand({"values.yaml": defaults}, "--set", "clusterDomain=k8s.test,global.imageRegistry=mirror.test,note=own")
+    facts = {"dns_domain": "k8s.test", "image_mirror": "mirror.test"}
+    Cluster.objects.update(**facts, pypi_mirror="https://pypi.test/simple")
+    adopted = Service.objects.get(pk=adopt(service).result["service"])
+    assert (adopted.values, adopted.cluster_facts) == ({"note": "own"}, facts)
+    given = {"clusterDomain": "k8s.test", "global": {"imageRegistry": "mirror.test"}, "note": "own"}
+    assert desired_release.of_service(adopted).values == given
 
 
 def test_large_integers_keep_the_form_in_which_they_were_rendered(service, practice, by_hand, tmp_path):

@@ -9,8 +9,8 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from anywhere.clusters.rules.facts import DEFAULT_DOMAIN
-from catalog.rules.values import Values, find, keys_of, path_of, put
-from services.core.rules.values.edits import is_named
+from catalog.rules.values import Values, find, keys_of, overlay, path_of, put
+from services.core.rules.values.edits import is_named, patched
 
 ClusterFacts = Mapping[str, Any]
 REGISTRY = "global.imageRegistry"
@@ -42,6 +42,30 @@ def values(
     for path, value in sorted(chosen.items()):
         layer = put(layer, path, value)
     return layer
+
+
+def separated(
+    facts: ClusterFacts,
+    defaults: Mapping[str, Any],
+    schema: Mapping[str, Any],
+    plan: Mapping[str, Any],
+    given: Mapping[str, Any],
+) -> tuple[dict[str, Any], Values]:
+    """Return the facts that a running release has already, and its values without those that these facts set.
+
+    A fact that would change what Helm is given is left out.
+    """
+    taken: dict[str, Any] = {}
+    own = dict(given)
+    for name, fact in facts.items():
+        tried, rest = {**taken, name: fact}, own
+        for above in ({}, own):  # a registry of the user's own decides which values have the mirror
+            for path, value in scalars(values({name: fact}, defaults, schema, above)):
+                if find(rest, path) == value:
+                    rest = patched(rest, put({}, path, None))
+        if overlay([values(tried, defaults, schema, rest), plan, rest]) == overlay([plan, given]):
+            taken, own = tried, rest
+    return taken, own
 
 
 def refreshed(taken: ClusterFacts, current: ClusterFacts) -> dict[str, Any]:
