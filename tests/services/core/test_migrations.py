@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any
+from uuid import uuid4
 
 import pytest
 from django.db import connection
@@ -41,18 +42,21 @@ BEFORE, AFTER = [("services", "0005_scaled")], [("services", "0006_releases_and_
 
 
 @pytest.fixture
-def old() -> Iterator[Any]:
-    """Return the models of the earlier portal; the tables are migrated to the current state afterwards."""
+def migrate_back() -> Iterator[Callable[[], Any]]:
+    """Return a function that migrates to the earlier portal and returns its models; this is undone afterwards."""
     executor = MigrationExecutor(connection)
     newest = executor.loader.graph.leaf_nodes()
-    yield executor.migrate(BEFORE).apps
+    yield lambda: executor.migrate(BEFORE).apps
     MigrationExecutor(connection).migrate(newest)
 
 
-def test_what_has_a_release_is_marked_and_kept_volumes_are_listed(old: Any) -> None:
+def test_what_has_a_release_is_marked_and_kept_volumes_are_listed(migrate_back: Callable[[], Any]) -> None:
     organization, package = factories.organization(), factories.package()
     cluster = factories.cluster(organization)
-    service = old.get_model("services", "Service")
+    begun, found_again = uuid4(), [{"name": "data-again-0", "size": "1Gi", "storage_class": None}]
+    factories.operation(organization, subject_type="service", subject_id=begun, memory={"checked": True})
+    deleted = factories.operation(organization, result={"data_deleted": True}, memory={"claims": found_again})
+    service = migrate_back().get_model("services", "Service")  # from here on, the factories lack their columns
 
     def make(name: str, **fields: Any) -> Any:
         of = {"organization_id": organization.pk, "cluster_id": cluster.pk, "package_id": package.pk}
@@ -61,15 +65,12 @@ def test_what_has_a_release_is_marked_and_kept_volumes_are_listed(old: Any) -> N
     kept = [{"name": "data-gone-0", "size": "1Gi", "storage_class": None}]
     rows = {
         make("runs", applied_generation=1): "unmarked",
-        (begun := make("begun")): "unmarked",
+        make("begun", id=begun): "unmarked",
         make("refused"): "none",
         make("gone", state="uninstalled", reason="Uninstalled", applied_generation=1, data_kept=kept): "none",
         make("left", state="uninstalled", reason="Its cluster was removed", applied_generation=1): "unmarked",
     }
-    factories.operation(organization, subject_type="service", subject_id=begun, memory={"checked": True})
     gone = {"state": "uninstalled", "reason": "Uninstalled", "applied_generation": 1}
-    found_again = [{"name": "data-again-0", "size": "1Gi", "storage_class": None}]
-    deleted = factories.operation(organization, result={"data_deleted": True}, memory={"claims": found_again})
     rows |= {
         make("again", data_kept=found_again, **gone): "none",
         make("again", operation_id=deleted.pk, **gone): "none",
