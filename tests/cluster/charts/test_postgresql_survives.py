@@ -55,12 +55,12 @@ class Shop:
     def wait_for_slot(self) -> None:
         """Read the slot `cdc` on the primary until both replicas synchronize it."""
         replicas = [pod for pod, role in roles(self.release).items() if role == "replica"]
-        copy = "SELECT FROM pg_replication_slots WHERE slot_name = 'cdc' AND synced AND NOT temporary"
+        copy = "SELECT 1 FROM pg_replication_slots WHERE slot_name = 'cdc' AND synced AND NOT temporary"
 
         def is_synchronized() -> bool:
             with suppress(psycopg2.OperationalError):
                 self.as_admin("SELECT pg_log_standby_snapshot(), pg_replication_slot_advance('cdc', 'FFFF/0')")
-                return [self.as_admin(copy, pod) for pod in replicas] == [[()], [()]]
+                return [self.as_admin(copy, pod) for pod in replicas] == [[(1,)], [(1,)]]
             return False
 
         eventually(is_synchronized, "the replicas follow the slot", 120)
