@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Downloads $URL to $FILE unless it is there, continuing an interrupted download, and then deletes earlier models.
 fail() { echo "Cannot download $URL: $1" | tee /dev/termination-log; exit 1; }
 discard() { rm -f "$FILE.part"; fail "$1"; }

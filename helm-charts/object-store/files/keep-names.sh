@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Saves the filer metadata (all object names) on this volume server's disk, or loads it back into the filer: keep-names.sh save | load
 set -eu
 kept=/data/names.gz

@@ -1,10 +1,11 @@
+# shellcheck shell=sh
 # Evacuates this volume server, then unregisters it from the masters. Idempotent; exits with 0 when nothing is left here.
 set -eu
 . /etc/anywhere/admin.sh
 self=$POD_NAME.$DOMAIN:8080
 left() { find /data/volumes -name '*.dat' -o -name '*.ec[0-9][0-9]' | wc -l; }
 
-for try in 1 2 3 4 5 6; do
+for _ in 1 2 3 4 5 6; do
   [ "$(left)" != 0 ] || break
   shell "volumeServer.evacuate -node $self -apply"
   sleep 3
