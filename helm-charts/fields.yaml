@@ -679,6 +679,16 @@ usual:
   logins: {use: logins}
   tls: {use: tlsWithSidecar}
   tools: {use: sidecar, title: Tools}
+  clientProbe:
+    type: object
+    title: Repeated probe
+    properties:
+      enabled:
+        type: boolean
+        title: Repeat the probe
+        description: A sidecar checks about twice a minute that clients can write, so that the health stays true between operations.
+        form: {group: Monitoring, level: advanced}
+      resources: {use: resources, title: Probe resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
   scaleIn: {use: scaleIn}
   resources: {use: resources}
   persistence: {use: persistence}

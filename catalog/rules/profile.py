@@ -165,7 +165,7 @@ class _Server:
                 yield {"path": path, "rule": rule, "reason": reason, "way": way}
 
     def costs(self) -> Iterator[dict[str, Any]]:
-        for part in ("", "tools.", "metrics.", "tls."):
+        for part in ("", "tools." if self.has("tools") else "clientProbe.", "metrics.", "tls."):  # tools probe too
             enabled = {"path": f"{part}enabled", "equals": True}
             when: dict[str, Any] = {"when": enabled} if part and self.has(f"{part}enabled") else {}
             if part == "tls." and self.has("tls.secret"):  # a certificate of the user's needs no sidecar

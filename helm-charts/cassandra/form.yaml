@@ -1,5 +1,5 @@
 title: Apache Cassandra
-optional: [databases, users, logins]
+optional: [databases, users, logins, clientProbe]
 properties:
   serverVersion:
     use: version

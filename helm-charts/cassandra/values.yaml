@@ -62,6 +62,9 @@ image:
 users: []                      # additional users: - {name: reports, access: read}
 logins: {}                     # written by the portal when it rotates a password
 persistence: {size: 10Gi, storageClass: ""}
+clientProbe:                   # repeats the probe as a client in the first pod; a failure restarts nothing
+  enabled: true
+  resources: {cpu: 5m, cpuLimit: "", memory: 64Mi}
 networkPolicy: {enabled: true, clients: cluster, namespaces: []}   # namespaces: also allowed, for clients: namespace
 nodeSelector: {}
 tolerations: []

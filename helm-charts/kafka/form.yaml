@@ -1,5 +1,5 @@
 title: Apache Kafka
-optional: [logins, service, reassignment, lagExporter]
+optional: [logins, service, reassignment, lagExporter, clientProbe]
 properties:
   serverVersion:
     use: version

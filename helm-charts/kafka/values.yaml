@@ -111,6 +111,10 @@ image:
 
 terminationGracePeriodSeconds: 180
 
+clientProbe:                   # the first broker's sidecar writes to the topic __anywhere_canary; a failure restarts nothing
+  enabled: true
+  resources: {cpu: 5m, cpuLimit: "", memory: 160Mi}
+
 # The kit's defaults follow. They are generated: to change a block, move it above this line.
 logins: {}                     # written by the portal when it rotates a password
 networkPolicy: {enabled: true, clients: cluster, namespaces: []}   # namespaces: also allowed, for clients: namespace

@@ -15,6 +15,9 @@ resources: {cpu: 100m, cpuLimit: "", memory: 256Mi}
 persistence: {size: 10Gi, storageClass: ""}
 service: {type: ClusterIP, nodePort: 0, annotations: {}}
 metrics: {enabled: false, operator: false}   # operator: a PodMonitor and the alerts, for the Prometheus Operator
+clientProbe:                   # repeats the probe as a client in the first pod; a failure restarts nothing
+  enabled: true
+  resources: {cpu: 5m, cpuLimit: "", memory: 64Mi}
 networkPolicy: {enabled: true, clients: cluster, namespaces: []}   # namespaces: also allowed, for clients: namespace
 nodeSelector: {}
 tolerations: []

@@ -1,4 +1,5 @@
 title: MariaDB
+optional: [clientProbe]
 properties:
   serverVersion:
     pattern: ^11\.8\.[0-9]{1,2}$

@@ -40,6 +40,9 @@ image: {registry: docker.io, repository: library/mariadb, tag: "", digest: "", p
 users: []                      # additional users: - {name: reports, access: read}
 logins: {}                     # written by the portal when it rotates a password
 service: {type: ClusterIP, nodePort: 0, annotations: {}}
+clientProbe:                   # repeats the probe as a client in the first pod; a failure restarts nothing
+  enabled: true
+  resources: {cpu: 5m, cpuLimit: "", memory: 64Mi}
 networkPolicy: {enabled: true, clients: cluster, namespaces: []}   # namespaces: also allowed, for clients: namespace
 nodeSelector: {}
 tolerations: []

@@ -1,4 +1,5 @@
 title: NATS
+optional: [clientProbe]
 properties:
   serverVersion:
     pattern: ^2\.(1[5-9]|[2-9][0-9])\.[0-9]+$

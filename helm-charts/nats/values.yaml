@@ -16,6 +16,7 @@ metrics:
   resources: {cpu: 10m, cpuLimit: "", memory: 48Mi}
   image: {registry: docker.io, repository: natsio/prometheus-nats-exporter, tag: 0.20.3, digest: ""}
 image: {registry: docker.io, repository: library/nats, tag: "", digest: "", pullPolicy: IfNotPresent}   # tag: empty for VERSION-alpine
+clientProbe: {enabled: true}   # the sidecar tools repeats the probe in the first pod; a failure restarts nothing
 
 # The kit's defaults follow. They are generated: to change a block, move it above this line.
 auth:

@@ -1,5 +1,5 @@
 title: Object store
-optional: [logins, tls, sync]
+optional: [logins, tls, sync, clientProbe]
 properties:
   serverVersion:
     use: version

@@ -221,6 +221,8 @@ volumes:
 costs:
   - {unit: cpu, path: resources.cpu, times: replicas}
   - {unit: memory, path: resources.memory, times: replicas}
+  - {unit: cpu, path: clientProbe.resources.cpu, times: replicas, when: {path: clientProbe.enabled, equals: true}}
+  - {unit: memory, path: clientProbe.resources.memory, times: replicas, when: {path: clientProbe.enabled, equals: true}}
   - {unit: disk, path: persistence.size, when: {path: filer.replicas, equals: 0}}
   - {unit: disk, path: persistence.size, times: filer.replicas}
   - {unit: cpu, path: volume.resources.cpu, times: volume.replicas}

@@ -75,6 +75,10 @@ metrics:
   enabled: false
   operator: false
 
+clientProbe:                   # repeats the probe as a client in the first pod; a failure restarts nothing
+  enabled: true
+  resources: {cpu: 5m, cpuLimit: "", memory: 64Mi}
+
 networkPolicy:
   enabled: true
   clients: cluster

@@ -1,4 +1,5 @@
 title: PostgreSQL
+optional: [clientProbe]
 properties:
   serverVersion:
     type: string

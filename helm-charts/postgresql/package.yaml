@@ -324,6 +324,8 @@ volumes:
 costs:
   - {unit: cpu, path: resources.cpu, times: replicas}
   - {unit: memory, path: resources.memory, times: replicas}
+  - {unit: cpu, path: clientProbe.resources.cpu, times: replicas, when: {path: clientProbe.enabled, equals: true}}
+  - {unit: memory, path: clientProbe.resources.memory, times: replicas, when: {path: clientProbe.enabled, equals: true}}
   - {unit: disk, path: persistence.size, times: replicas}
   - {unit: cpu, path: metrics.resources.cpu, times: replicas, when: {path: metrics.enabled, equals: true}}
   - {unit: memory, path: metrics.resources.memory, times: replicas, when: {path: metrics.enabled, equals: true}}
@@ -363,8 +365,15 @@ probe:
         }
         sql "admit $PGUSER" "SELECT pg_is_in_recovery()"
         ! grep -qiE "^default_transaction_read_only = '?(on|true|yes|1)" /etc/postgresql/conf/postgresql.conf || exit 0
-        [ "$said" = t ] && [ -e /etc/postgresql/conf/standby ] ||
+        if [ "$said" = t ] && [ -e /etc/postgresql/conf/standby ]; then
+          :
+        elif [ -n "${REPEATED:-}" ]; then  # a write would make an idle server archive and send a segment of WAL every minute
+          sql "take writes" "SELECT current_setting('transaction_read_only') = 'off'
+            AND (current_setting('synchronous_standby_names') = '' OR EXISTS (SELECT FROM pg_stat_replication))"
+          [ "$said" = t ] || { echo "PostgreSQL is read-only, or lacks its synchronous replica." >&2; exit 1; }
+        else
           sql "take writes" "CREATE TEMPORARY TABLE anywhere_probe ON COMMIT DROP AS SELECT 1; SELECT * FROM pg_temp.anywhere_probe"
+        fi
         [ ! -e /etc/postgresql/conf/pgbouncer.ini ] || PGPORT=6432 sql "answer through the pooler" "SELECT 1"
 binding: {secret: "{fullname}-binding", type: postgresql}
 fullname: "{release}"

@@ -104,6 +104,10 @@ metrics:
     tag: v0.19.1
     digest: ""
 
+clientProbe:                   # repeats the probe as a client in the first pod; a failure restarts nothing
+  enabled: true
+  resources: {cpu: 5m, cpuLimit: "", memory: 64Mi}
+
 networkPolicy:
   enabled: true
   clients: cluster             # namespace, cluster or anywhere

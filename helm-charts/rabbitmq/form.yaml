@@ -1,4 +1,5 @@
 title: RabbitMQ
+optional: [clientProbe]
 properties:
   serverVersion:
     pattern: ^4\.3\.([6-9]|[1-9][0-9])$

@@ -9,6 +9,7 @@ image: {registry: docker.io, repository: library/rabbitmq, tag: "", digest: "", 
 tools:                         # the sidecar that probes the server; its image also applies the users and takes the backups
   resources: {cpu: 5m, cpuLimit: "", memory: 128Mi}
   image: {registry: docker.io, repository: library/python, tag: 3.13-slim, digest: ""}
+clientProbe: {enabled: true}   # the sidecar tools repeats the probe in the first pod; a failure restarts nothing
 
 # The kit's defaults follow. They are generated: to change a block, move it above this line.
 auth:

@@ -1,4 +1,5 @@
 title: Valkey
+optional: [clientProbe]
 properties:
   serverVersion:
     type: string

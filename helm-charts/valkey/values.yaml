@@ -84,6 +84,9 @@ image:
 terminationGracePeriodSeconds: 60
 
 # The kit's defaults follow. They are generated: to change a block, move it above this line.
+clientProbe:                   # repeats the probe as a client in the first pod; a failure restarts nothing
+  enabled: true
+  resources: {cpu: 5m, cpuLimit: "", memory: 64Mi}
 networkPolicy: {enabled: true, clients: cluster, namespaces: []}   # namespaces: also allowed, for clients: namespace
 nodeSelector: {}
 tolerations: []

@@ -35,7 +35,7 @@ def finish_late() -> None:
 
 @shared_task(name="services.probe_again")
 def probe_again(service: str) -> None:
-    """Probe a service whose last probe found a problem."""
+    """Probe a service whose last probe found a problem, or whose probe fails in the cluster."""
     problems.recheck(UUID(service))
 
 

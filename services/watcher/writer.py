@@ -16,6 +16,7 @@ from django.db import DataError, connection, transaction
 from django.utils import timezone
 from psycopg2.extras import execute_values  # type: ignore[import-untyped]
 
+from anywhere.kubernetes.health.repeated_probe import is_repeated_probe_failure
 from anywhere.kubernetes.health.sentences import without_empty_reason
 from anywhere.kubernetes.release_health.event_causes import count_of, seen_at
 from anywhere.lib import redact
@@ -166,7 +167,13 @@ def _sighting(update: HealthUpdate) -> Sighting:
 
 
 def write_events(events: Sequence[ServiceEvent]) -> None:
-    """Write events as sightings; a repeated event updates the count of its existing row."""
+    """Write events as sightings; a repeated event updates the count of its existing row.
+
+    A failure of the repeated probe is no sighting: it makes the portal's own probe due, which decides and says why.
+    """
+    if suspected := {one.service for one in events if is_repeated_probe_failure(one.event)}:
+        Service.objects.filter(pk__in=suspected, probe_due_at=None).update(probe_due_at=timezone.now())
+        events = [one for one in events if not is_repeated_probe_failure(one.event)]
     if not events:
         return
     newest = {(str(one.service), _uid(one.event)): one for one in events}

@@ -17,6 +17,7 @@ from tests.support.workers import only_worker
 REPOSITORY = Path(__file__).resolve().parents[2]
 ROOT = REPOSITORY / "helm-charts"
 KUBERNETES = "1.36"  # the version for which the examples are rendered once
+NEVER = 2**31 - 1  # the failure threshold of the repeated probe
 CASES = Path(__file__).parent / "cases"
 CHARTS = tuple(sorted(path.parent.name for path in ROOT.glob("*/package.yaml")))
 

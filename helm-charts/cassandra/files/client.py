@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import fcntl
 import os
 import sys
 import time
@@ -48,7 +49,9 @@ def probe() -> None:
     table, key = f"{identifier(os.environ['KEYSPACE'])}.anywhere_probe", int.from_bytes(os.urandom(3), "big")
     failure = f"Cassandra does not let {login} write and read"
     try:
-        with CqlConnection(host, login, password) as ring:
+        # Two servers that create the table at once would give it two IDs.
+        with open("/tmp/probe.lock", "w") as lock, CqlConnection(host, login, password) as ring:
+            fcntl.flock(lock, fcntl.LOCK_EX)
             columns = "(id int PRIMARY KEY, word text)"
             ring.execute(f"CREATE TABLE IF NOT EXISTS {table} {columns} WITH default_time_to_live = 60")
             ring.execute(f"INSERT INTO {table} (id, word) VALUES ({key}, 'written')")

@@ -21,6 +21,7 @@ pod:
 mounts: [{name: binding, mountPath: /binding, readOnly: true}]
 volumes: [{name: binding, secret: {secretName: {{ include "common.bindingName" . }}, defaultMode: 0440}}]
 alivePort: internode
+probe: {}
 container:
   command: [bash, /settings/start.sh]
   env:

@@ -30,7 +30,7 @@ password=$(cat /etc/kafka/auth/login-password 2>/dev/null || cat /etc/kafka/auth
 # Prints NAME PARTITIONS REPLICAS for each topic.
 topics() {
   kafka topics --describe --exclude-internal |
-    sed -nE '/^Topic: __anywhere_probe\t/d; s/^Topic: ([^\t]+)\t.*PartitionCount: ([0-9]+)\tReplicationFactor: ([0-9]+).*/\1\t\2\t\3/p'
+    sed -nE '/^Topic: __anywhere_(probe|canary)\t/d; s/^Topic: ([^\t]+)\t.*PartitionCount: ([0-9]+)\tReplicationFactor: ([0-9]+).*/\1\t\2\t\3/p'
 }
 users() {  # without those that declare.sh has locked
   kafka configs --describe --entity-type users |

@@ -13,7 +13,7 @@ case ${1:-} in
   carry)
     flock 9
     topics=$(kafka topics --list --exclude-internal)
-    grep -xEf /etc/kafka/settings/not-mirrored <<<"$topics" | grep -vx __anywhere_probe | sed 's/^/topic /' || true
+    grep -xEf /etc/kafka/settings/not-mirrored <<<"$topics" | grep -vxE "__anywhere_(probe|canary)" | sed 's/^/topic /' || true
     # These have their passwords in the values, which the standby takes over.
     kept=$(while read -r name password; do
       [ "$password" = "$(cat "/etc/kafka/auth/user-$name" 2>/dev/null)" ] || echo "user $name"

@@ -39,6 +39,9 @@ volumes:
 {{- if $values.external.enabled }}{{ $_ := set $sidecar "env" (list (merge (dict "name" "POD_IP") $externalHost)) }}{{ end }}
 initContainers: [{{ toJson $sidecar }}]
 {{- end }}
+{{- if not $isController }}
+probe: {runs: [bash, /etc/kafka/settings/canary.sh], command: [bash, /etc/kafka/settings/canary.sh, check], seconds: 20}
+{{- end }}
 alivePort: {{ ternary "controller" "internal" $isController }}
 container:
   command: [bash, /etc/kafka/settings/start.sh]

@@ -42,6 +42,11 @@
   "livenessProbe" (dict "tcpSocket" (dict "port" (default $port.port $server.alivePort)) "periodSeconds" 15 "timeoutSeconds" 10 "failureThreshold" 8)
 ) $withData)) | fromJson | list -}}
 {{- range $server.sidecars }}{{ $containers = append $containers (include "kit.container" (dict "context" $root "container" . "defaults" $withData) | fromJson) }}{{ end -}}
+{{- if and (hasKey $server "probe") ($root.Values.clientProbe).enabled -}}
+{{- $sidecar := include "common.probeSidecar" (merge (dict "context" $root) $server.probe) | fromYaml -}}
+{{- with $server.probe.runs }}{{ $_ := set $sidecar "command" . }}{{ end -}}
+{{- $containers = append $containers (merge $sidecar (dict "volumeMounts" $mounts) (pick (first $containers) "image" "imagePullPolicy" "env")) -}}
+{{- end -}}
 {{- if $server.jmx }}{{ $containers = concat $containers (include "common.jmxExporter" $root | fromYamlArray) }}{{ end -}}
 {{- $pod := print (include "common.pod" (merge (dict "uid" (int $server.uid) "gid" (int $server.gid)) .)) "\n" (include "common.spread" .) | fromYaml -}}
 {{- $pod = merge $pod (dict "terminationGracePeriodSeconds" $root.Values.terminationGracePeriodSeconds "containers" $containers "volumes" $volumes) -}}

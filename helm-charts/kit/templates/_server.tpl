@@ -118,9 +118,18 @@ binding has them, "logins" (dict LOGIN PASSWORD) with all that must work, and "k
 {{- $env := list (dict "name" "NAME" "value" (include "common.fullname" $root)) (dict "name" "DOMAIN" "value" (include "common.podDomain" $part)) (dict "name" "HOST" "value" (include "common.host" $root)) (dict "name" "HOME" "value" "/tmp") }}
 {{- $env = concat $env (default list $server.env) }}
 {{- $podEnv := concat (fromYamlArray "[{name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}, {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]") $env }}
+{{- $options := ($root.Files.Get "package.yaml" | fromYaml).server | default dict }}
+{{- $shell := default "sh" $options.shell }}
+{{- $verbs := ternary "verbs.py" "verbs.sh" (eq $shell "python3") }}
+{{- $probe := dict "context" $root "command" (list $shell (print "/settings/" $verbs) "probe") }}
+{{- $repeats := and (has "probe" (default list $options.verbs)) ($values.clientProbe).enabled }}
 {{- $sidecars := default list $server.sidecars }}
 {{- with $values.tools }}
-{{- $sidecars = append $sidecars (dict "name" "tools" "image" .image "resources" .resources "command" (list "sh" "-c" "trap exit TERM; while :; do sleep 3600 & wait; done")) }}
+{{- $tools := dict "name" "tools" "image" .image "resources" .resources "command" (list "sh" "-c" "trap exit TERM; while :; do sleep 3600 & wait; done") }}
+{{- if $repeats }}{{ $_ := set $tools "livenessProbe" (include "common.repeatedProbe" $probe | fromJson) }}{{ end }}
+{{- $sidecars = append $sidecars $tools }}
+{{- else }}
+{{- if $repeats }}{{ $_ := set $server "probe" (pick $probe "command") }}{{ end }}
 {{- end }}
 {{- if and $server.metrics $values.metrics.enabled }}
 {{- $port := dict "name" "metrics" "containerPort" $server.metrics.port }}
@@ -142,9 +151,6 @@ binding has them, "logins" (dict LOGIN PASSWORD) with all that must work, and "k
 ---
 {{ include "kit.statefulSet" (dict "context" $root "server" $server) }}
 
-{{- $options := ($root.Files.Get "package.yaml" | fromYaml).server | default dict }}
-{{- $shell := default "sh" $options.shell }}
-{{- $verbs := ternary "verbs.py" "verbs.sh" (eq $shell "python3") }}
 {{- $script := $root.Files.Get (print "files/" $verbs) }}
 {{- $client := merge (dict "image" (default $image ($values.tools).image) "memory" (default "128Mi" $server.jobMemory)) $part }}
 {{- if has "declare" (default list $options.verbs) }}

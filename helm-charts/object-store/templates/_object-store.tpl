@@ -166,6 +166,7 @@ spec:
         {{- if $hasTls }}
         - {name: tls, mountPath: /tls, readOnly: true}
         {{- end }}
+    {{- if .identities }}{{ include "objectStore.probeSidecar" $root | nindent 4 }}{{ end }}
   volumes:
     - name: tmp
       emptyDir: {sizeLimit: 512Mi}

@@ -27,3 +27,14 @@ livenessProbe:
   timeoutSeconds: 10
   failureThreshold: 8
 {{- end }}
+
+{{/* The sidecar of an S3 server that repeats the probe as a client. */}}
+{{- define "objectStore.probeSidecar" -}}
+{{- if (.Values.clientProbe).enabled -}}
+- {{ include "common.probeSidecar" (dict "context" .) | indent 2 | trim }}
+  {{- include "common.containerImage" (dict "context" .) | nindent 2 }}
+  volumeMounts:
+    - {name: tmp, mountPath: /tmp}
+    - {name: identities, mountPath: /etc/seaweedfs, readOnly: true}
+{{- end }}
+{{- end }}

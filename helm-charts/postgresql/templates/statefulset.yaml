@@ -122,6 +122,20 @@ spec:
             {{- end }}
         {{- include "postgresql.pooler" . | nindent 8 }}
         {{- include "postgresql.exporter" . | nindent 8 }}
+        {{- if (.Values.clientProbe).enabled }}
+        - {{ include "common.probeSidecar" (dict "context" .) | indent 10 | trim }}
+          {{- include "postgresql.serverImage" (dict "context" .) | nindent 10 }}
+          env:
+            - {name: VOLUME, value: {{ include "postgresql.volume" . }}}
+            - {name: SERVICE, value: {{ include "common.host" . }}}
+            - {name: APP_DATABASE, value: {{ .Values.auth.database | quote }}}
+          volumeMounts:
+            - {name: data, mountPath: {{ include "postgresql.volume" . }}, readOnly: true}
+            - {name: configuration, mountPath: /etc/postgresql/conf, readOnly: true}
+            - {name: auth, mountPath: /etc/postgresql/auth, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+            {{- include "postgresql.passwdMount" . | nindent 12 }}
+        {{- end }}
       volumes:
         - name: configuration
           configMap:

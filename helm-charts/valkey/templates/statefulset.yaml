@@ -94,6 +94,13 @@ spec:
         {{- include "valkey.sentinel" . | nindent 8 }}
         {{- include "valkey.watch" . | nindent 8 }}
         {{- include "valkey.exporter" . | nindent 8 }}
+        {{- if (.Values.clientProbe).enabled }}
+        - {{ include "common.probeSidecar" $server | indent 10 | trim }}
+          {{- include "common.containerImage" $server | nindent 10 }}
+          volumeMounts:
+            - {name: auth, mountPath: /auth, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+        {{- end }}
       volumes:
         - name: settings
           configMap:

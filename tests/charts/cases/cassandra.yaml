@@ -38,4 +38,4 @@ refused:
   - {case: more heap than memory, values: {settings: {heap: 8G}}, words: settings.heap is 8G and resources.memory 2Gi}
   - {case: no room on the disk, values: {persistence: {size: 1Mi}}, words: 'persistence.size is 1Mi, too little'}
   - {case: too little memory, values: {resources: {memory: 512Mi}}, words: a server needs at least 640Mi}
-optional: [databases, users, logins]  # --reuse-values lacks them after a chart before 1.10.0
+optional: [databases, users, logins, clientProbe]  # --reuse-values lacks them after a chart before 1.10.0

@@ -2,7 +2,7 @@
 # refused: values that are refused, and words of the refusal.
 # stops: words of what a server does before it stops, by workload. since: examples that need a later Kubernetes than the oldest.
 stops: {shop: before-stop.sh, shop-controller: sleep}
-optional: [settings.sync, settings.jvmOptions, reassignment, lagExporter, backup.image, logins, service, tls.required, tls.requiredInside, tls.hosts, tls.resources, tls.image]  # --reuse-values lacks them
+optional: [settings.sync, settings.jvmOptions, reassignment, lagExporter, backup.image, logins, service, tls.required, tls.requiredInside, tls.hosts, tls.resources, tls.image, clientProbe]  # --reuse-values lacks them
 alike: [mirror, lag]
 unprobed: [shop-mirror]  # it takes no connections, and has to run while its source is away
 fixed: {auth: {password: The-same-every-time, internalPassword: Also-the-same}, clusterId: MkU3OEVBNTcwNTJENDM2Qg}

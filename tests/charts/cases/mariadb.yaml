@@ -21,3 +21,4 @@ refused:
   - {case: a second cluster, values: {settings: {extra: {wsrep_new_cluster: 1}}}, words: must not contain wsrep_new_cluster}
   - {case: an open door, values: {settings: {extra: {skip_grant_tables: 1}}}, words: must not contain skip_grant_tables}
   - {case: TLS that is required and off, values: {tls: {required: true}}, words: tls.required needs tls.enabled}
+optional: [clientProbe]  # --reuse-values lacks it after an earlier chart

@@ -1,6 +1,6 @@
 # The keys are explained in cassandra.yaml.
 stops: {shop: ldm=1}
-optional: [settings.writersPurge]
+optional: [settings.writersPurge, clientProbe]
 fixed: {replicas: 3, auth: {seed: a-seed-that-is-written-down-once-and-kept}}
 restarts:
   - {settings: {sync: 2m}}

@@ -3,7 +3,7 @@
 # stops: words of what a server does before it stops, by workload. since: examples that need a later Kubernetes than the oldest.
 # alike: parts whose nodes do the same all the time, and which so have no role.
 alike: [server, volume, filer]
-optional: [logins, tls, sync]
+optional: [logins, tls, sync, clientProbe]
 stops: {shop: sleep}
 fixed:
   auth: {adminSecretKey: The-same-every-time, internalKey: Also-the-same-again}

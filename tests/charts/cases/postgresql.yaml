@@ -54,3 +54,4 @@ refused:
   - {case: an archive without keys, values: {archive: {prefix: shop/orders}}, words: need archive.secret}
   - {case: two archives, values: {archive: {secret: x, prefix: a}, bindings: {objectStore: x}, backup: {enabled: true}}, words: The WAL goes to one place}
   - {case: an archive to restore without a folder, values: {archive: {secret: x, restore: true}}, words: archive.restore needs restore.prefix}
+optional: [clientProbe]  # --reuse-values lacks it after an earlier chart

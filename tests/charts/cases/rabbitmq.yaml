@@ -19,3 +19,4 @@ refused:
   - {case: another port, values: {settings: {extra: {listeners.tcp.default: 1}}}, words: settings.extra must not contain listeners.tcp.default}
   - {case: too little memory, values: {resources: {memory: 256Mi}}, words: a server needs at least 384Mi}
   - {case: a volume that would block publishers, values: {persistence: {size: 512Mi}}, words: 'persistence.size is 512Mi, too little'}
+optional: [clientProbe]  # --reuse-values lacks it after an earlier chart

@@ -41,3 +41,4 @@ refused:
   - {case: a negative number of copies, values: {cluster: {copies: -1}}, words: /cluster/copies}
   - {case: a node timeout of one's own, values: {settings: {extra: {cluster-node-timeout: 1}}}, words: settings.extra must not contain cluster-node-timeout}
   - {case: no proxy, values: {replicas: 3, proxy: {replicas: 0}}, words: /proxy/replicas}
+optional: [clientProbe]  # --reuse-values lacks it after an earlier chart

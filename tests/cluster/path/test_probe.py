@@ -1,15 +1,18 @@
-"""The bundled probes pass on real servers, and say why when a server with ready pods refuses clients."""
+"""The bundled probes pass on real servers, notice unasked when one with ready pods refuses clients, and say why."""
 
 from __future__ import annotations
 
 import json
+import time
 from collections.abc import Callable
 from datetime import datetime
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from tests.charts.chart import NEVER
 from tests.cluster.catalogue import ENGINES, cases
 from tests.cluster.charts.cassandra_client import CHEAP
 from tests.support.command_line import CommandLine
@@ -20,6 +23,8 @@ SMALL = {"resources": {"cpu": "50m"}}
 READ_ONLY = "psql -U postgres -c 'ALTER SYSTEM SET default_transaction_read_only = {}' -c 'SELECT pg_reload_conf()'"
 VALKEY = "REDISCLI_AUTH=$(cat /auth/password) valkey-cli -e CONFIG SET "
 KAFKA = ". /etc/kafka/settings/admin.sh; kafka configs --alter --entity-type brokers --entity-default "
+MARIADB = "MYSQL_PWD=$(</auth/admin-password) mariadb --no-defaults -h $HOST -u admin --skip-ssl-verify-server-cert "
+NATS = "cd /binding; NATS_USER=$(cat username) NATS_PASSWORD=$(cat password) nats -s $HOST "
 RING = "ALTER KEYSPACE app WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};"
 # package: values, shell, a command that breaks it, and the probe's words
 FAULTS = {
@@ -32,11 +37,12 @@ FAULTS = {
     ),
     "kafka": (SMALL, "bash", KAFKA + "--add-config message.max.bytes=10", "does not take writes: The request included"),
     "cassandra": (CHEAP, "bash", f'bash /settings/ask.sh admin "$POD_IP" <<<"{RING}"', "Cannot achieve consistency"),
+    "mariadb": (SMALL, "bash", MARIADB + "-e 'ALTER USER app ACCOUNT LOCK'", "this account is locked"),
+    "nats": (SMALL, "sh", NATS + "stream seal anywhere-probe --force", "does not store a message"),
+    "rabbitmq": (SMALL, "bash", "rabbitmqctl set_disk_free_limit 100000GB", "blocks publishers"),
 }
-EXCEPTIONS = {
-    "postgresql": "it has a test of its own here",
-    **dict.fromkeys(("mariadb", "nats", "rabbitmq"), "no fault is written for it; its probe passes in conformance"),
-}
+EXCEPTIONS = {"postgresql": "it has a test of its own here"}
+NOTICE_SECONDS = 90
 APP = """
 import http.server, os, sys
 class App(http.server.BaseHTTPRequestHandler):
@@ -73,16 +79,40 @@ def becomes(aw: CommandLine, name: str, verdict: str) -> str:
     return str(aw.health(name)["reason"])
 
 
+def noticed(aw: CommandLine, kubectl: Callable[..., str], name: str) -> dict[str, Any]:
+    """Return the health once the portal has noticed a fault unasked; the pod must be as it was."""
+    began = time.monotonic()
+    aw.wait_for(lambda: aw.health(name)["verdict"] != "healthy", NOTICE_SECONDS, "the fault is noticed")
+    print(f"The fault was noticed after {time.monotonic() - began:.0f} s.")
+    statuses = json.loads(kubectl("-n", name, "get", "pod", f"{name}-0", "-o", "json"))["status"]["containerStatuses"]
+    assert {(one["ready"], one["restartCount"]) for one in statuses} == {(True, 0)}
+    return dict(aw.health(name))
+
+
+def passes_by_itself(aw: CommandLine, kubectl: Callable[..., str], name: str) -> None:
+    """Wait until the repeated probe has run, and found nothing."""
+    pod = json.loads(kubectl("-n", name, "get", "pod", f"{name}-0", "-o", "json"))["spec"]
+    (container,) = (one for one in pod["containers"] if one.get("livenessProbe", {}).get("failureThreshold") == NEVER)
+    run = partial(kubectl, "-n", name, "exec", f"{name}-0", "-c", container["name"], "--")
+    aw.wait_for(lambda: "probe.log" in run("ls", "/tmp"), 60, "the kubelet runs the probe")
+    if "canary.sh" in str(container["command"]):
+        aw.wait_for(lambda: "Created topic" in run("cat", "/tmp/canary.log", check=False), 90, "the producer starts")
+    run(*(word.replace("$$", "$") for word in container["livenessProbe"]["exec"]["command"]))
+    assert (run("cat", "/tmp/probe.log"), aw.health(name)["verdict"]) == ("", "healthy")
+
+
 def test_a_read_only_database_has_failed_until_it_takes_writes_again(aw, kubectl, name, install):
     def set_read_only(state: str) -> None:
         kubectl("-n", name, "exec", f"{name}-0", "--", "bash", "-c", READ_ONLY.format(state))
 
     assert install("postgresql", SMALL)["state"] == "done"
     assert aw.json("services", "test", name)["result"] == {"tests": [f"{name}-test"]}
+    passes_by_itself(aw, kubectl, name)
     set_read_only("on")
+    health = noticed(aw, kubectl, name)
     words = aw.json("services", "probe", name, code=1)["error"]["detail"]
     assert "does not take writes" in words and "read-only transaction" in words
-    assert becomes(aw, name, "failed") == words
+    assert (health["verdict"], health["reason"]) == ("failed", words)
     assert "read-only transaction" in aw.json("services", "test", name, code=1)["error"]["detail"]
     set_read_only("off")
     becomes(aw, name, "healthy")
@@ -101,8 +131,10 @@ def test_an_app_that_answers_500_is_deployed_with_a_warning_and_degraded(aw, kub
 def test_an_engine_passes_and_then_says_why_it_takes_no_writes(aw, kubectl, name, install, package):
     values, shell, breaks, words = FAULTS[package]
     assert install(package, values)["state"] == "done"
-    kubectl("-n", name, "exec", f"{name}-0", "--", shell, "-c", breaks)
-    assert words in aw.json("services", "probe", name, code=1)["error"]["detail"]
+    passes_by_itself(aw, kubectl, name)
+    kubectl("-n", name, "exec", f"{name}-0", *(["-c", "tools"] if package == "nats" else []), "--", shell, "-c", breaks)
+    health = noticed(aw, kubectl, name)
+    assert health["verdict"] == ("degraded" if package == "rabbitmq" else "failed") and words in health["reason"]
 
 
 def test_a_valkey_cluster_passes_with_a_password_that_its_pods_get_without_a_restart(aw, name, install):

@@ -9,6 +9,7 @@ from typing import Any
 
 from anywhere.kubernetes.health import storage
 from anywhere.kubernetes.health.pods import CHANGE, RECENT, WAIT
+from anywhere.kubernetes.health.repeated_probe import is_repeated_probe_failure
 from anywhere.kubernetes.health.sentences import sentence, shorten, without_empty_reason
 from anywhere.kubernetes.health.startup import is_startup_failure, may_still_start
 from anywhere.kubernetes.health.verdicts import Cause
@@ -54,7 +55,7 @@ def _is_about(event: Raw, kind: str, name: str, uid: str = "") -> bool:
 
 def events_about(events: Sequence[Raw], kind: str, name: str, uid: str = "", now: datetime | None = None) -> list[Raw]:
     """Return the recent events about an object, newest first."""
-    found = [event for event in events if _is_about(event, kind, name, uid)]
+    found = [event for event in events if _is_about(event, kind, name, uid) and not is_repeated_probe_failure(event)]
     recent = [
         event for event in found if now is None or elapsed(now, seen_at(event)) < RECENT or seen_at(event) is None
     ]

@@ -1,4 +1,7 @@
-"""The problem that the last probe of a service found. The watcher adds it to the health until a probe passes."""
+"""The problem that the last probe of a service found. The watcher adds it to the health until a probe passes.
+
+A probe is due while there is a problem, and once after each failure of the probe that repeats in the cluster.
+"""
 
 from __future__ import annotations
 
@@ -46,12 +49,12 @@ def _due() -> QuerySet[Service]:
 
 
 def services_to_recheck() -> list[tuple[UUID, UUID, UUID]]:
-    """Return (organization, cluster, service) of the running services whose problem is due to be checked again."""
+    """Return (organization, cluster, service) of the running services whose probe is due."""
     return list(_due().values_list("organization", "cluster", "pk"))
 
 
 def recheck(service_id: UUID) -> None:
-    """Probe a service with a problem again. The problem stays when the portal cannot ask."""
+    """Probe a service whose probe is due. A known problem stays when the portal cannot ask."""
     service = _due().select_related("cluster", "version", "package").filter(pk=service_id).first()
     if service is None:
         return
@@ -59,19 +62,24 @@ def recheck(service_id: UUID) -> None:
     due_at = now + probes.recheck_after(now - (service.health_since or now))
     if not Service.objects.filter(pk=service.pk, probe_due_at=service.probe_due_at).update(probe_due_at=due_at):
         return
-    try:
-        result = _ask(service)
-    except AppError as error:
-        logger.info("service.not_probed", extra={"service": str(service.pk), "code": error.code})
-        return
-    if result.verdict or result.state == ProbeState.PASSED:  # unless an operation has begun or probed meanwhile
-        unchanged = Service.objects.filter(pk=service.pk, probe_due_at=due_at, operation=service.operation_id)
+    # The row is left alone if an operation has begun or probed meanwhile.
+    unchanged = Service.objects.filter(pk=service.pk, probe_due_at=due_at, operation=service.operation_id)
+    # An outage that the cluster's objects explain ends when they say so, which is sooner than the next probe.
+    is_explained = unchanged.filter(verdict=Verdict.FAILED, probe_verdict="").exists
+    result = ProbeResult(ProbeState.IDLE) if is_explained() else _ask(service)
+    if is_explained():
+        result = ProbeResult(ProbeState.IDLE)
+    if result.verdict or result.state == ProbeState.PASSED or not service.probe_verdict:
         unchanged.update(**_columns(result, due_at + (timezone.now() - now)))
 
 
 def _ask(service: Service) -> ProbeResult:
-    values = effective_values.applied_values(service)
-    with open_cluster(access_of(service.cluster)) as gateways:
-        if not ownership.check_owner(gateways.helm, service):
-            return ProbeResult(ProbeState.IDLE)
-        return asking.ask(gateways, service, values)
+    try:
+        values = effective_values.applied_values(service)
+        with open_cluster(access_of(service.cluster)) as gateways:
+            if not ownership.check_owner(gateways.helm, service):
+                return ProbeResult(ProbeState.IDLE)
+            return asking.ask(gateways, service, values)
+    except AppError as error:
+        logger.info("service.not_probed", extra={"service": str(service.pk), "code": error.code})
+        return ProbeResult(ProbeState.UNKNOWN)

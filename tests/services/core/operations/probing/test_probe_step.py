@@ -16,9 +16,10 @@ from anywhere.operations.errors import OperationInProgress
 from anywhere.operations.models import Operation
 from services.core import errors, tasks
 from services.core.actions import probe_requests, service_requests
-from services.core.models import Service
+from services.core.models import Service, Sighting
 from services.core.operations.apply import late_success
 from services.core.operations.probing import problems
+from services.watcher import writer
 from tests.services.core.operations.apply.late_finish import finish_late, seen_healthy
 from tests.services.core.operations.conftest import World, due, let_pass, render, work
 from tests.services.core.operations.probing.probes import READ_ONLY, answers, declare
@@ -89,6 +90,37 @@ def test_an_install_runs_the_command_once_and_nobody_asks_at_rest(world):
     assert [what for verb, what in world.cell.calls if verb == "run"] == ["db/db-0 ask db.db 1Gi"]
     seen_healthy(service)
     assert problems.services_to_recheck() == []
+
+
+def fails_in_the_cluster(service: Service) -> None:
+    """Deliver the kubelet's Event about the repeated probe, and run what is due."""
+    message = "Liveness probe failed: The probe as a client fails. The file /tmp/probe.log says why.\n"
+    event = {"metadata": {"uid": "u"}, "type": "Warning", "reason": "Unhealthy", "message": message}
+    writer.write_events([writer.ServiceEvent(service.pk, event)])
+    assert [row[-1] for row in problems.services_to_recheck()] == [service.pk]
+    tasks.probe_again(str(service.pk))
+
+
+@pytest.mark.parametrize(
+    ("code", "verdict", "found"),
+    [
+        (1, "healthy", "failed"),
+        (1, "degraded", "failed"),
+        (75, "healthy", "degraded"),
+        (0, "healthy", ""),  # it has passed by now
+        (77, "healthy", ""),  # the portal cannot ask
+        (1, "failed", ""),  # the objects explain the outage, and tell its end sooner
+    ],
+)
+def test_a_failure_of_the_repeated_probe_makes_the_portal_ask_once(world, code, verdict, found):
+    service, operation = world.install()
+    ended(operation)
+    Service.objects.update(verdict=verdict)
+    answers(world, code)
+    fails_in_the_cluster(service)
+    assert problem() == (found, READ_ONLY if found else "")
+    assert (Service.objects.get().probe_due_at is not None) == bool(found)
+    assert not Sighting.objects.filter(reason="Unhealthy").exists()
 
 
 def test_a_failed_probe_fails_the_install_until_the_service_works(world):
