@@ -3,7 +3,6 @@
 # Kafka's tools takes seconds of processor time. It is the internal user, whom no rotation and no ACL stops.
 . /etc/kafka/settings/admin.sh
 topic=__anywhere_canary said=/tmp/canary.log failure=/tmp/canary.failure
-servers=$HOSTNAME.$DOMAIN:9094
 export KAFKA_HEAP_OPTS=-Xmx24m
 
 write() {
