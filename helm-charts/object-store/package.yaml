@@ -267,11 +267,13 @@ probe:
         umask 077
         folder=$(mktemp -d)
         trap 'rm -rf "$folder"' EXIT
+        trap 'exit 1' TERM
         # The identity after the administrator's is that of the binding.
         user=$(sed 's/{"actions"/\n/g' /etc/seaweedfs/identities.json | sed -n 3p)
         echo "$user" | sed -E 's/.*"accessKey":"([^"]*)","secretKey":"([^"]*)".*/user = "\1:\2"/' >"$folder/login"
         bucket=$(echo "$user" | sed -E 's/^:\["[A-Za-z]*:([^"]*)".*/\1/')
         at=http://$0:8333/$bucket key=.anywhere-probe-$HOSTNAME-$$
+        [ -z "${REPEATED:-}" ] || key=.anywhere-probe-$HOSTNAME  # the next run deletes what an interrupted one has left
         may() { echo "$user" | grep -qE "\"($1|Admin):"; }
         expect() {
           what=$1 wanted=$2

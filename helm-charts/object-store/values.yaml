@@ -75,7 +75,7 @@ metrics:
   enabled: false
   operator: false
 
-clientProbe:                   # repeats the probe as a client in the first pod; a failure restarts nothing
+clientProbe:                   # repeats the probe as a client beside each S3 server; a failure restarts nothing
   enabled: true
   resources: {cpu: 5m, cpuLimit: "", memory: 64Mi}
 

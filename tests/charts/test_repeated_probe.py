@@ -32,6 +32,12 @@ def test_an_engine_repeats_the_probe_that_the_portal_runs(packed, write_values, 
     assert probing(chart.render(write_values({"clientProbe": {"enabled": False}}))) == []
 
 
+@pytest.mark.parametrize(("servers", "expected"), [("", None), ("2", "250m")])
+def test_the_sidecar_has_a_cpu_limit_if_the_server_has_one(packed, write_values, servers, expected):
+    (container,) = probing(packed("valkey").render(write_values({"resources": {"cpuLimit": servers}})))
+    assert container["resources"]["limits"].get("cpu") == expected
+
+
 @pytest.mark.parametrize(
     ("pod", "code", "is_reported"),
     [

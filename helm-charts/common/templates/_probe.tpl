@@ -21,14 +21,19 @@ case $? in 0 | 77 | 126 | 127) ;; *) echo "The probe as a client fails. The file
 {{- /* The kubelet reads $$ as $, and $(NAME) as a variable. */ -}}
 {{- range concat (list "sh" "-c" $script "probe") $words }}{{ $command = append $command (replace "$" "$$" .) }}{{ end -}}
 {{- $seconds := default 40 .seconds -}}
-{{- dict "exec" (dict "command" $command) "initialDelaySeconds" $seconds "periodSeconds" $seconds "timeoutSeconds" 20 "failureThreshold" 2147483647 | toJson -}}
+{{- dict "exec" (dict "command" $command) "initialDelaySeconds" 15 "periodSeconds" $seconds "timeoutSeconds" 20 "failureThreshold" 2147483647 | toJson -}}
 {{- end }}
 
-{{/* A sidecar that only sleeps and has that probe, without its image, variables and mounts. Takes the same. */}}
+{{/*
+A sidecar that only sleeps and has that probe, without its image, variables and mounts. Takes the same.
+It has a CPU limit if the server has one, since a quota on limits refuses a container without.
+*/}}
 {{- define "common.probeSidecar" -}}
+{{- $values := deepCopy .context.Values.clientProbe -}}
+{{- if .context.Values.resources.cpuLimit }}{{ $_ := set $values.resources "cpuLimit" (default "250m" $values.resources.cpuLimit) }}{{ end -}}
 name: probe
 command: [sh, -c, "trap exit TERM; while :; do sleep 3600 & wait; done"]
 livenessProbe: {{ include "common.repeatedProbe" . }}
 {{ include "common.containerSecurity" . }}
-{{ include "common.resources" (dict "context" .context "values" .context.Values.clientProbe) }}
+{{ include "common.resources" (dict "context" .context "values" $values) }}
 {{- end }}

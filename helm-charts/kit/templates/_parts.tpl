@@ -37,7 +37,7 @@
 {{- $port := dict "port" (first $server.container.ports).name -}}
 {{- $containers := include "kit.container" (dict "context" $root "container" $server.container "defaults" (merge (dict
   "name" $root.Chart.Name
-  "startupProbe" (dict "tcpSocket" $port "periodSeconds" 1 "timeoutSeconds" 3 "failureThreshold" 3600)
+  "startupProbe" (dict "tcpSocket" $port "periodSeconds" 2 "timeoutSeconds" 3 "failureThreshold" 1800)
   "readinessProbe" (dict "tcpSocket" $port "periodSeconds" 5 "timeoutSeconds" 5)
   "livenessProbe" (dict "tcpSocket" (dict "port" (default $port.port $server.alivePort)) "periodSeconds" 15 "timeoutSeconds" 10 "failureThreshold" 8)
 ) $withData)) | fromJson | list -}}

@@ -102,7 +102,7 @@ def export(store: StoreConnection) -> None:
         for bucket in [one.text or "" for one in store.read("").iterfind(".//{*}Bucket/{*}Name")]:
             versioning = store.read(bucket, {"versioning": ""}).findtext("{*}Status")
             archive.addfile(entry(f"{bucket}/", {"bucket": bucket, "versioning": versioning}))
-            for path in (f"{bucket}/{key}" for key in store.keys(bucket)):
+            for path in (f"{bucket}/{key}" for key in store.keys(bucket) if not key.startswith(".anywhere-probe-")):
                 response = reader.ask("GET", path, allowed=404)
                 if response.status == 200:
                     info = entry(

@@ -19,6 +19,7 @@ from anywhere.lib import pod_resources, quantities
 from catalog.rules.values import Values, find, overlay, path_of, put
 
 MOST_BLOCKS = 100
+PROBE_SIDECAR = "clientProbe"  # samples see it asleep, and miss what its short runs need
 _NAME = re.compile(r"[-a-z0-9]{1,63}")  # names of containers become part of queries
 
 
@@ -87,7 +88,7 @@ def candidates(values: Raw, keys: tuple[str, ...] = ()) -> Iterator[Block]:
             if "cpu" in given or (is_standard and not value_at(given, "requests", "storage")):
                 yield Block(path_of((*keys, key)), given)
                 continue
-        if isinstance(value, Mapping):
+        if isinstance(value, Mapping) and key != PROBE_SIDECAR:
             yield from candidates(value, (*keys, key))
 
 

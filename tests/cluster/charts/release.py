@@ -277,9 +277,9 @@ class Release:
         eventually(settled, f"{pods} pods of {self.name} are ready", seconds)
 
     def ready(self) -> int:
-        """Return the number of ready pods."""
+        """Return the number of ready containers, apart from those of the repeated probe."""
         states = [state for pod in self.pods() for state in pod.status.container_statuses or []]
-        return sum(state.ready for state in states)
+        return sum(state.ready for state in states if state.name != "probe")
 
     def delete_pod(self, number: int = 0, grace: int | None = None, seconds: float = 300) -> float:
         """Delete a pod, wait until its replacement of the same name is ready, and return the seconds it took."""
@@ -321,11 +321,11 @@ class Release:
     def log(self, number: int = 0, container: str | None = None) -> str:
         """Return the log of a pod, including the previous container's if it was restarted."""
         parts = []
-        which = {"container": container} if container else {}
         for previous in (True, False):
             with contextlib.suppress(client.ApiException):
-                pod = f"{self.name}-{number}"
-                parts.append(self.api.read_namespaced_pod_log(pod, self.namespace, previous=previous, **which))
+                pod = self.api.read_namespaced_pod(f"{self.name}-{number}", self.namespace)
+                which = {"container": container or pod.spec.containers[0].name, "previous": previous}
+                parts.append(self.api.read_namespaced_pod_log(pod.metadata.name, self.namespace, **which))
         return "\n".join(part or "" for part in parts)
 
     def secret(self, suffix: str) -> dict[str, str]:

@@ -59,7 +59,7 @@ def test_it_starts_with_a_group_writable_folder_and_a_lock_file_that_a_power_cut
     orders.run(orders.kubectl, "-n", orders.namespace, "exec", "orders-0", "--", "bash", "-c", KILL_SERVER)
 
     def is_back() -> bool:
-        [container] = orders.pods()[0].status.container_statuses
+        [container] = (one for one in orders.pods()[0].status.container_statuses if one.name == "postgresql")
         return bool(container.restart_count and container.ready)
 
     eventually(is_back, "the container has started again", 90)

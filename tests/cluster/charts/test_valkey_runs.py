@@ -14,6 +14,11 @@ from tests.cluster.charts.release import Release, eventually
 pytestmark = [pytest.mark.cluster, pytest.mark.release("valkey")]
 
 
+def containers_of(release: Release) -> list[str]:
+    """Return the IDs of all containers, which a restart changes."""
+    return [state.container_id for pod in release.pods() for state in pod.status.container_statuses]
+
+
 @pytest.fixture(scope="module")
 def sessions(release: Callable[[str, str], Release]) -> Release:
     """Return the shared release, installed with the small plan in the earlier series."""
@@ -81,7 +86,7 @@ def test_a_version_that_never_ran_does_not_block_a_downgrade(sessions: Release) 
 
 def test_declared_users_may_do_what_is_declared_and_a_change_restarts_nothing(sessions: Release) -> None:
     sessions.install()
-    before = [(pod.metadata.uid, pod.status.container_statuses[0].restart_count) for pod in sessions.pods()]
+    before = containers_of(sessions)
     users = [
         {"name": "web", "keys": ["web:*"]},
         {"name": "reports", "keys": ["web:*"], "commands": "read"},
@@ -110,7 +115,7 @@ def test_declared_users_may_do_what_is_declared_and_a_change_restarts_nothing(se
     with connected(sessions, **{key: login["news"][key] for key in ("username", "password")}) as news:
         with pytest.raises(redis.AuthenticationError):
             news.ping()
-    assert before == [(pod.metadata.uid, pod.status.container_statuses[0].restart_count) for pod in sessions.pods()]
+    assert before == containers_of(sessions)
 
 
 def test_metrics_come_from_a_user_that_can_read_no_key(sessions: Release) -> None:

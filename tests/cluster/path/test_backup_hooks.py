@@ -204,7 +204,7 @@ kafka acls --add --deny-principal User:eve --operation DescribeConfigs --topic b
 seq 100 | kafka console-producer --topic orders
 """
 DESCRIBE = """
-kafka topics --describe --exclude-internal | grep PartitionCount | sed 's/TopicId: [^\t]*//'
+kafka topics --describe --exclude-internal | grep PartitionCount | grep -v __anywhere_ | sed 's/TopicId: [^\t]*//'
 kafka acls --list | grep -v name=password/
 """
 

@@ -44,7 +44,7 @@ def test_what_a_namespace_refuses_is_reported_before_an_install(
     kubectl("-n", name, "patch", "quota", "cores", "--patch", '{"spec": {"hard": {"limits.cpu": "1"}}}')
     kubectl("-n", name, "wait", "quota/cores", r"--for=jsonpath={.status.hard.limits\.cpu}=1")
     found = preflight(aw, api, "valkey", name)
-    assert "must specify limits.cpu for: valkey" in found["preflight.quota"]["detail"]
+    assert "must specify limits.cpu for: probe,valkey" in found["preflight.quota"]["detail"]
     kubectl("-n", name, "delete", "quota", "cores")
     assert preflight(aw, api, "valkey", name) == {}, "a bundled package keeps to the strictest level"
 

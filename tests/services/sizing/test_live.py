@@ -189,6 +189,8 @@ def test_every_request_of_a_bundled_package_is_found(name, settings, tmp_path):
     marked = blocks.markers(blocks.candidates(values), plain)
     probed = render(ReleaseRequest("shop", "apps", archive, overlay([own, blocks.probe(marked)])))
     found = {f"{one.path}.memory" for one in blocks.with_containers(marked, plain, probed) if one.followers("memory")}
-    # Spark's driver creates its executors, so no workload has them.
-    costs = [cost for cost in definition_of(name)["costs"] if not cost["path"].startswith("executors.")]
+    # Spark's driver creates its executors, so no workload has them. The probe's sidecar gets no advice.
+    costs = [
+        cost for cost in definition_of(name)["costs"] if not cost["path"].startswith(("executors.", "clientProbe."))
+    ]
     assert found >= {one["path"] for one in costs if one["unit"] == "memory" and holds(one, values)} != set()

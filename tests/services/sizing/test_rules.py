@@ -56,6 +56,7 @@ def test_only_values_that_can_hold_a_container_s_resources_are_candidates():
         "resources": {}, "a.b": {"proxyResources": None}, "flat": {"resources": {"cpu": "1", "memory": "1Gi"}},
         "rbac": {"resources": ["pods"]}, "disk": {"resources": {"requests": {"storage": "1Gi"}}},
         "extraResources": {"one": {"kind": "ConfigMap"}}, "resourcesPreset": "nano",
+        "clientProbe": {"resources": {"cpu": "5m", "memory": "64Mi"}},
     }  # fmt: skip
     assert [one.path for one in candidates(values)] == ["resources", "a\\.b.proxyResources", "flat.resources"]
 

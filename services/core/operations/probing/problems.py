@@ -69,7 +69,9 @@ def recheck(service_id: UUID) -> None:
     result = ProbeResult(ProbeState.IDLE) if is_explained() else _ask(service)
     if is_explained():
         result = ProbeResult(ProbeState.IDLE)
-    if result.verdict or result.state == ProbeState.PASSED or not service.probe_verdict:
+    if not service.probe_verdict:  # its problem, if it has one, is new
+        unchanged.update(**_columns(result, timezone.now() + probes.MIN_RECHECK))
+    elif result.verdict or result.state == ProbeState.PASSED:
         unchanged.update(**_columns(result, due_at + (timezone.now() - now)))
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -115,11 +116,12 @@ def fails_in_the_cluster(service: Service) -> None:
 def test_a_failure_of_the_repeated_probe_makes_the_portal_ask_once(world, code, verdict, found):
     service, operation = world.install()
     ended(operation)
-    Service.objects.update(verdict=verdict)
+    Service.objects.update(verdict=verdict, health_since=timezone.now() - timedelta(days=1))
     answers(world, code)
     fails_in_the_cluster(service)
     assert problem() == (found, READ_ONLY if found else "")
-    assert (Service.objects.get().probe_due_at is not None) == bool(found)
+    due_at = Service.objects.get().probe_due_at
+    assert due_at <= timezone.now() + timedelta(seconds=10) if found else due_at is None
     assert not Sighting.objects.filter(reason="Unhealthy").exists()
 
 
