@@ -19,6 +19,8 @@ CHECKS = {  # in their order: what a failure skips promises less than what came 
     "pod": "Kill a pod",
     "all": "Kill all pods at once",
     "node": "Lose a node",
+    "full": "Fill a volume",
+    "group": "Make a volume group-writable",
     "out": "Scale out",
     "in": "Scale in",
     "alert": "Raise an alert",

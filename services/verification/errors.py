@@ -17,6 +17,12 @@ NODE_NOT_REQUESTED = "It was not requested, since somebody has to turn a node of
 NODE_STAYED_ON = "Nobody turned the node off."
 NODES_NOT_VISIBLE = "The portal's account may not read the cluster's nodes."
 ONE_NODE = "The cluster has only one node for pods."
+NO_SERVER = "No pod that the package declares in nodes is running."
+SEES_NODE = "Its pod shares the node's processes, which must not be killed."
+NO_VOLUME = "The server has no volume."
+VOLUME_EXCLUSIVE = "The volume's access mode ReadWriteOncePod lets no second pod mount it."
+NOT_FULL = "The volume could not be kept full."
+NOT_GROUP_WRITABLE = "The permissions of the volume's files could not be changed."
 NO_SCALING = "The package declares no scaling."
 NOT_SCALED_OUT = "It was not scaled out."
 NO_RULES = "The package has no alert rules."
@@ -74,6 +80,11 @@ def _quoted(lines: Sequence[str], secrets: Collection[str] = ()) -> str:
 def no_container(name: str) -> str:
     """Return why the ledger has no image."""
     return f"No pod that the package declares in nodes has the container {name or 'of its server'}."
+
+
+def not_killed(container: str, why: str) -> str:
+    """Return why a server has not crashed."""
+    return f"The container {container} cannot be killed. {why}"
 
 
 def ledger_not_started(why: str) -> CheckFailed:

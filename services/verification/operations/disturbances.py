@@ -79,16 +79,16 @@ class Disturbances:
 
         return list(self.progress.once("everyone", running))
 
-    def kill(self, victims: Sequence[Victim]) -> None:
-        """Delete pods without a grace period; never their successors."""
+    def delete(self, victims: Sequence[Victim]) -> None:
+        """Delete pods with the shortest grace period; never their successors."""
 
-        def killed() -> None:
+        def deleted() -> None:
             for name, uid, _ in victims:
                 with suppress(Conflict):
                     ref = Ref.named("Pod", name, self.service.namespace)
                     self.gateways.kubernetes.delete(ref, uid=uid, grace_seconds=0)
 
-        self.progress.once("killed", killed)
+        self.progress.once("deleted", deleted)
 
     def require_recovery(self) -> None:
         """Return once all declared pods are ready and the watcher sees the service as healthy."""
@@ -146,7 +146,7 @@ class Disturbances:
 
         if not (names := progress.until("noticed", new, ALERT_SECONDS, "Waiting until a rule notices")):
             raise errors.no_alert(ALERT_SECONDS, rule_states(self.service)["detail"])
-        self.kill([victim])
+        self.delete([victim])
         if not progress.until("cleared", lambda: not {*names} & {*new()}, RECOVERY_SECONDS, f"{names[0]} holds"):
             raise errors.alert_stayed(names)
 

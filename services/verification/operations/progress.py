@@ -36,6 +36,10 @@ class StepProgress:
         """Return the first true result of `look`, or None if there was none in time. A long wait frees the worker."""
         return self.once(key, lambda: self._wait(key, look, seconds, detail))
 
+    def pause(self, key: str, seconds: float, detail: str) -> None:
+        """Return once so many seconds have passed since the first call."""
+        self.until(key, bool, seconds, detail)
+
     def _wait(self, key: str, look: Callable[[], Any], seconds: float, detail: str) -> Any:
         run, began = self.run, self.run.clock.now()
         ends = self.once(f"{key}:ends", lambda: run.seconds_spent() + seconds)

@@ -41,10 +41,12 @@ from services.logins import selectors as login_selectors
 from services.metrics.selectors.monitoring import endpoint_of
 from services.verification import errors
 from services.verification.operations import ledger_job
+from services.verification.operations.crashes import Crash
 from services.verification.operations.disturbances import Disturbances
 from services.verification.operations.ledger_job import LedgerJob
 from services.verification.operations.progress import LOOK_SECONDS, StepProgress
 from services.verification.operations.trial import Trial
+from services.verification.operations.volume_job import VolumeJob
 from services.verification.rules import ledger
 from services.verification.rules.trials import SUITE_TITLES, without_new
 
@@ -81,6 +83,7 @@ class Suite(Trial):
             "install": self._install, "backup": self._backup, "restore": self._restore, "rotate": self._rotate,
             "pod": self._pod, "all": self._all, "node": self._node, "out": self._out, "in": self._in,
             "alert": self._alert, "upgrade": self._upgrade, "grow": self._grow, "remove": self._remove,
+            "full": self._full, "group": self._group,
         }  # fmt: skip
         try:
             why_not = self.unchecked.get(part) or methods[part](step)
@@ -95,8 +98,8 @@ class Suite(Trial):
 
     def findings(self, part: str) -> list[str]:
         """Return the figures of a check as a line."""
-        found = self._progress(part).get("figures")
-        return [ledger.described(found)] if found else []
+        found, remark = self._progress(part).get("figures"), self._progress(part).get("remark")
+        return ["; ".join(filter(None, (ledger.described(found), remark)))] if found else []
 
     def conclude(self) -> None:
         """Save the result for the operation, and publish it with the version if that was requested."""
@@ -144,19 +147,20 @@ class Suite(Trial):
         disturb: Callable[[], object] = str,
         earlier: set[int] | None = None,
         not_on: str = "",
-    ) -> None:
+    ) -> str:
         """Write while `disturb` runs and until the service has recovered, and fail if a number is missing.
 
         `earlier` are the numbers that it must have besides; by default all that were written to the first service.
+        A text that `disturb` returns says why the check was not made, and is returned.
         """
         progress, job = check.progress, check.ledger
         if not progress.get("figures"):
             spans = self._spans()
             highest = max((last for _, last in spans), default=0)
-            first = progress.once("first", lambda: highest + secrets.choice(ledger.GAPS))
+            first = progress.once("first", lambda: highest + secrets.choice(ledger.gaps(len(self.parts))))
             job.start(first, not_on)
             job.require_writes("at the start")
-            progress.once("disturbed", lambda: bool(disturb()))
+            progress.once("disturbed", lambda: why_not if isinstance(why_not := disturb(), str) else "")
             check.require_recovery()
             job.require_writes("afterwards")
             if earlier is None:
@@ -178,6 +182,7 @@ class Suite(Trial):
             raise errors.never_written(unwritten)
         if (found := progress.get("figures"))["lost"]:
             raise errors.writes_lost(found["lost"])
+        return str(progress.get("disturbed") or "")
 
     def _spans(self) -> list[tuple[int, int]]:
         """Return the first and the last acknowledged number of each check that has ended."""
@@ -290,21 +295,39 @@ class Suite(Trial):
 
     def _pod(self, step: str) -> str:
         with self._at(step) as check:
-            self._measure(check, lambda: check.kill([check.leader()]))
-        return ""
+            crash = Crash(check, [check.leader()])
+            return crash.why_not() or self._measure(check, crash.carry_out)
 
     def _all(self, step: str) -> str:
         with self._at(step) as check:
-            self._measure(check, lambda: check.kill(check.everyone()))
-        return ""
+            crash = Crash(check, check.everyone())
+            return crash.why_not() or self._measure(check, crash.carry_out)
 
     def _node(self, step: str) -> str:
         with self._at(step) as check:
             if reason := check.progress.once("nodes", check.why_no_node_can_be_lost):
                 return str(reason)
             node = check.leader()[2]
-            self._measure(check, lambda: check.lose_node(node, check.ledger), not_on=node)
-            return errors.NODE_STAYED_ON if check.progress.get("disturbed") else ""
+            return self._measure(check, lambda: check.lose_node(node, check.ledger), not_on=node)
+
+    def _full(self, step: str) -> str:
+        with self._at(step) as check:
+            volume = VolumeJob(check.progress, check.gateways.kubernetes, check.service, check.leader()[0])
+            if reason := volume.start() or volume.why_not_filled():
+                volume.delete()
+                return reason
+            return self._measure(check, volume.fill_and_free)
+
+    def _group(self, step: str) -> str:
+        with self._at(step) as check:
+            volume = VolumeJob(check.progress, check.gateways.kubernetes, check.service, check.leader()[0])
+
+            def restarted() -> str:
+                if not (reason := volume.make_group_writable()):
+                    check.delete(check.everyone())
+                return reason
+
+            return volume.start() or self._measure(check, restarted)
 
     def _out(self, step: str) -> str:
         rule = StepProgress(self.run, step).once(

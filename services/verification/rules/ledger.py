@@ -17,7 +17,7 @@ LABEL, CONTAINER = "anywhere/ledger-of", "ledger"
 SILENCE_SECONDS = 10
 # A check begins at a random distance above the previous one, so that no read can guess its numbers. Those of all checks
 # stay below 2**31, which is the limit of Kafka's test producer and of some awks.
-GAPS = range(1_000_000, 150_000_000)
+LEAST_GAP, ALL_GAPS = 1_000_000, 2_000_000_000
 UNACKNOWLEDGED = 100_000  # how far a writer may get beyond its last acknowledged number
 Record = Sequence[tuple[float, int]]  # when each number was acknowledged
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
@@ -26,6 +26,11 @@ _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 def command(verb: str) -> list[str]:
     """Return the command for a verb of ledger.sh."""
     return ["sh", "-c", SCRIPT, "ledger.sh", verb]
+
+
+def gaps(checks: int) -> range:
+    """Return how far above the previous one each of so many checks may begin."""
+    return range(LEAST_GAP, ALL_GAPS // checks)
 
 
 def mount_of(pods: Iterable[Object], container: str) -> Mount | None:

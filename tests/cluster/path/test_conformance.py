@@ -2,6 +2,9 @@
 
 With SAVE_RESULT=1, the result of an engine is written into its chart, as the catalogue shows it. SHORT=1 saves some
 minutes: without monitoring and an earlier version, the alert and the upgrade are not checked.
+
+The engines run on disks that cannot grow. So each has to set the size of its volumes in `conformance.values`, which
+keeps it the same when the check "grow" changes the plan.
 """
 
 from __future__ import annotations
@@ -9,8 +12,10 @@ from __future__ import annotations
 import base64
 import json
 import os
+import re
 import shutil
 import subprocess
+from contextlib import nullcontext
 from functools import partial
 from pathlib import Path
 
@@ -21,12 +26,13 @@ from kubernetes import client, config
 from anywhere.launcher.paths import ROOT
 from catalog.charts import bundled
 from services.verification import errors
+from services.verification.rules import volumes
 from services.verification.rules.trials import NAMESPACE
 from tests.cluster.catalogue import ENGINES, case
 from tests.cluster.charts import maven
 from tests.cluster.path import tally
 from tests.cluster.path.commands import publish
-from tests.support.power import turn
+from tests.support.power import IS_KIND, cloud_disks, turn
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("conformance"), pytest.mark.alone]
 CHARTS = ROOT / "helm-charts"
@@ -40,7 +46,7 @@ AREAS = {
 }
 LAST_RELEASE = "d2877d16"
 IS_SHORT = bool(os.environ.get("SHORT"))
-ALWAYS_CHECKED = ("install", "backup", "restore", "pod", "all", "node", *([] if IS_SHORT else ["alert"]))
+ALWAYS_CHECKED = ("install", "backup", "restore", "pod", "all", "node", "group", *([] if IS_SHORT else ["alert"]))
 
 
 @pytest.fixture(autouse=True)
@@ -65,6 +71,13 @@ def jars(kubectl, name, engine):
     kubectl("create", "namespace", name)
     values = maven.jmx_metrics(client.CoreV1Api(config.new_client_from_config()), name)
     return "--maven-mirror", values["metrics"]["download"]["repository"]
+
+
+@pytest.fixture
+def disks(store):
+    """Give the scratch services a cloud's disks. The backup storage is older, and keeps its own. kind has none."""
+    with nullcontext() if IS_KIND else cloud_disks():
+        yield
 
 
 @pytest.fixture
@@ -111,7 +124,7 @@ def publish_previous(api, engine: str, folder: Path) -> bool:
 @pytest.mark.timeout(2640)
 @pytest.mark.images("prometheus")
 @pytest.mark.parametrize("engine", [case(engine, area=AREAS.get(engine, "conformance")) for engine in ENGINES])
-def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, store, power, index, jars, tmp_path, engine):
+def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, disks, power, index, jars, tmp_path, engine):
     has_previous = not IS_SHORT and publish_previous(api, engine, tmp_path)
     shutil.copy(CHARTS / engine / "Chart.yaml", tmp_path)
     folder = CHARTS / engine if os.environ.get("SAVE_RESULT") else tmp_path
@@ -119,6 +132,8 @@ def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, store, power, ind
     ended, checks = run_suite(aw, kubectl, engine, *options)
     assert ended["state"] == "succeeded", ended["error"]
     assert [checks[name]["outcome"] for name in ALWAYS_CHECKED] == ["passed"] * len(ALWAYS_CHECKED)
+    assert checks["full"]["detail"] == (volumes.SHARED if IS_KIND else "")
+    assert re.findall(r"exit codes of the servers: (.*)", ended["result"]["report"])[0] == "137"
     assert checks["upgrade"]["detail"] == ("" if has_previous else errors.NO_PREVIOUS)
     assert checks["grow"]["detail"] == (errors.GROWTH_REFUSED if engine == "nats" else "")
     shown = aw.json("catalog", "show", engine)["conformance"]

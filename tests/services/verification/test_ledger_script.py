@@ -56,4 +56,4 @@ def test_a_write_without_an_acknowledgement_is_no_invention():
 
 def test_the_numbers_of_a_whole_suite_fit_a_32_bit_integer():
     restarts_in_two_hours = 72_000  # each skips 100 numbers
-    assert len(CHECKS) * (ledger.GAPS.stop + 100 * restarts_in_two_hours) < 2**31
+    assert len(CHECKS) * (ledger.gaps(len(CHECKS)).stop + 100 * restarts_in_two_hours) < 2**31

@@ -24,7 +24,7 @@ from services.alerting.models import ActiveRule, RuleRound
 from services.core.models import Service
 from services.verification import errors
 from services.verification.operations import disturbances, progress
-from services.verification.rules import ledger
+from services.verification.rules import ledger, volumes
 from tests.catalog.archives import chart
 from tests.services.backups.jobs import STORAGE, JobCell, post
 from tests.services.core.operations import conftest as store
@@ -37,6 +37,7 @@ pytestmark = [pytest.mark.ci, pytest.mark.django_db(transaction=True)]
 SUITE = {"plan": "three", "ledger": {"write": "write", "read": "read"}}
 NODE = {"component": "node", "title": "Node", "workload": "{fullname}", "container": "main"}
 RULE = {"name": "Down", "expression": 'up{namespace="$namespace", pod=~"$release-[0-9]+"} < 1', "for": "1m"}
+UNCONDITIONAL = ["install", "pod", "all", "full", "group"]
 EVERYTHING = {
     "scaling": [{**yaml.safe_load(store.PACKAGE)["scaling"][0], "in": "free"}],
     "role": [{"component": "node", "leader": {"is": "leader"}}],
@@ -53,6 +54,7 @@ class LedgerCell(JobCell):
     records: dict[str, list[str]] = field(default_factory=lambda: defaultdict(list))  # by pod
     flaws: set[str] = field(default_factory=set)
     killed: list[str] = field(default_factory=list)
+    volume_verbs: list[str] = field(default_factory=list)
     seconds: float = 0
 
     def put(self, obj):
@@ -84,6 +86,9 @@ class LedgerCell(JobCell):
                 pod = running(f"{name}-{number}", space, owner["metadata"]["uid"])
                 pod["metadata"]["labels"] = owner["metadata"]["labels"]
                 pod["spec"]["nodeName"] = f"n{number % 2}"
+                claimed = {"claimName": f"data-{name}-{number}"}
+                pod["spec"]["volumes"] = [{"name": "d", "persistentVolumeClaim": claimed}]
+                pod["spec"]["containers"][0]["volumeMounts"] = [{"name": "d"}]
                 Cell.put(self, pod)
                 if (claim := ("v1", "PersistentVolumeClaim", space, f"data-{name}-{number}")) in self.objects:
                     self._was_killed(name, number)
@@ -93,6 +98,7 @@ class LedgerCell(JobCell):
                     spec = {"resources": {"requests": {"storage": "1Gi"}}}
                     meta = {"name": claim[3], "namespace": space, "labels": owner["metadata"]["labels"]}
                     Cell.put(self, {"apiVersion": "v1", "kind": claim[1], "metadata": meta, "spec": spec})
+                    self.objects[claim]["status"] = {"phase": "Bound", "capacity": {"storage": "1Gi"}}
 
     def _was_killed(self, name, number):
         if name.endswith("-copy"):  # its claims were restored
@@ -115,7 +121,31 @@ class LedgerCell(JobCell):
     def is_off(self):
         return [name_of(node) for node in self.of("Node") if node["status"]["conditions"][0]["status"] == "False"]
 
+    def _crash(self, namespace, pod, verb):
+        if "no-prlimit" in self.flaws:
+            return SimulatedResult(1, output=[(STDERR, "No prlimit.\n")])
+        if verb == "kill" and "immortal" not in self.flaws:
+            (status,) = self.objects["v1", "Pod", namespace, pod]["status"]["containerStatuses"]
+            status |= {
+                "restartCount": status.get("restartCount", 0) + 1,
+                "lastState": {"terminated": {"exitCode": 137}},
+            }
+            self._was_killed(*pod.rsplit("-", 1))
+        return SimulatedResult(output=[(STDOUT, "first\n")])
+
+    def _on_volume(self, verb):
+        self.volume_verbs.append(verb)
+        if (verb, True) in (("fill", "torn-when-full" in self.flaws), ("share", "wants-privacy" in self.flaws)):
+            self.flaws.add("mute")
+        root = "/var/volumes/data" if "node-disk" in self.flaws else "/"
+        inspected = f"/dev/sdb 996780 24 980372 1% /data\n9 8 8:16 {root} /data rw - ext4 /dev/sdb rw\n"
+        return {"inspect": inspected, "fill": "", "state": "full\n", "share": "7\n"}[verb]
+
     def _run(self, namespace, pod, command):
+        if "crash.sh" in command:
+            return self._crash(namespace, pod, command[4])
+        if "volume.sh" in command:
+            return SimulatedResult(output=[(STDOUT, self._on_volume(command[4]))])
         if "ledger.sh" not in command:
             return SimulatedResult(output=[(STDOUT, "leader\n" if pod.endswith("-1") else "follower\n")])
         spec, record = self.objects["v1", "Pod", namespace, pod]["spec"], self.records[pod]
@@ -249,7 +279,7 @@ def test_a_sound_package_passes_every_check_and_its_card_says_so(world, storage)
     assert (parent.state, having(checks, "passed")) == ("succeeded", list(checks)), parent.result["report"]
     assert all(check["acknowledged"] and check["lost"] == 0 for check in checks.values())
     assert (checks["pod"]["pause_seconds"], world.cell.killed[:4]) == (5.1, ["1", "0", "1", "2"])
-    (avoiding,) = (job["affinity"] for job in world.cell.jobs if "nodeAffinity" in job.get("affinity", {}))
+    (avoiding,) = (job["affinity"] for job in world.cell.jobs if "NotIn" in str(job.get("affinity")))
     assert "['n1']" in str(avoiding) and not world.cell.is_off()
     (card,) = factories.client(world.owner).get("/api/v1/catalog/packages/?q=ring").json()["results"]
     assert card["conformance"]["promises"] == ["Survives a node", "Restores", "Rotates passwords"]
@@ -264,7 +294,7 @@ def test_what_cannot_be_checked_says_why_and_promises_nothing(world):
     del world.cell.objects["v1", "Node", "", "n1"]
     world.cell.flaws = {"slow"}
     parent, checks = run_suite(world, lose_node=True)
-    assert (parent.state, having(checks, "passed")) == ("succeeded", ["install", "pod", "all", "out", "grow"])
+    assert (parent.state, having(checks, "passed")) == ("succeeded", [*UNCONDITIONAL, "out", "grow"])
     reasons = [checks[name]["detail"] for name in ("backup", "restore", "node", "in", "alert", "upgrade")]
     assert reasons == [
         errors.NO_STORAGE, errors.NO_BACKUP, errors.ONE_NODE, "Data would be lost.", errors.NO_MONITORING,
@@ -283,6 +313,8 @@ def test_what_cannot_be_checked_says_why_and_promises_nothing(world):
         ("forgetful", "pod", "writes_lost"),
         ("ledger-dies", "pod", "ledger_lost"),
         ("single", "node", "no_writes"),
+        ("torn-when-full", "full", "no_writes"),
+        ("wants-privacy", "group", "no_writes"),
         ("blind", "alert", "no_alert"),
     ],
 )
@@ -296,6 +328,32 @@ def test_a_flaw_fails_its_check(world, storage, flaw, failing, code):
     assert checks["upgrade"]["detail"] == errors.AFTER_FAILURE
     assert checks[failing]["title"] in shown(world)["caveats"][0]
     assert world.cell.applied[0]["auth"]["password"] not in str(parent.result)
+
+
+@pytest.mark.parametrize(("flaw", "why"), [("no-prlimit", "No prlimit."), ("immortal", "It went on running.")])
+def test_a_server_that_has_not_crashed_is_no_pass(world, flaw, why):
+    publish(world)
+    world.cell.flaws = {flaw}
+    _, checks = run_suite(world)
+    found = {(checks[name]["outcome"], checks[name]["detail"]) for name in ("pod", "all")}
+    assert found == {("not_checked", errors.not_killed("main", why))}
+
+
+def test_a_folder_on_the_disk_of_a_node_is_not_filled(world):
+    publish(world)
+    world.cell.flaws = {"node-disk"}
+    _, checks = run_suite(world)
+    assert (checks["full"]["outcome"], checks["full"]["detail"]) == ("not_checked", volumes.SHARED)
+    assert world.cell.volume_verbs == ["inspect", "share"]
+
+
+def test_a_result_from_before_a_check_existed_still_shows(world):
+    version = publish(world)
+    run_suite(world)
+    version.refresh_from_db()
+    version.conformance["checks"] = [one for one in version.conformance["checks"] if one["name"] in ("install", "pod")]
+    version.save()
+    assert [one["title"] for one in shown(world)["checks"]] == ["Install", "Kill a pod"]
 
 
 def test_a_package_fails_that_loses_its_data_when_it_grows(world):
@@ -374,8 +432,11 @@ def test_a_suite_whose_workers_are_killed_goes_on_and_kills_no_pod_twice(world):
 
     publish(world, role=EVERYTHING["role"], scaling=[])
     parent, checks = run_suite(world, kill, lose_node=True)
-    assert (parent.state, having(checks, "passed")) == ("succeeded", ["install", "pod", "all", "node", "grow"])
-    assert sorted(world.cell.killed) == ["0", "1", "1", "2"] and len(deaths) > 5
+    assert (parent.state, having(checks, "passed")) == (
+        "succeeded",
+        ["install", "pod", "all", "node", "full", "group", "grow"],
+    )
+    assert sorted(world.cell.killed) == ["0", "0", "1", "1", "1", "2", "2"] and len(deaths) > 5
 
 
 def test_only_an_owner_of_the_provider_publishes(world):

@@ -1,0 +1,27 @@
+#!/bin/sh
+# crash.sh check|kill SECONDS. Runs in a container, and after SECONDS ends all its processes with SIGKILL.
+#
+# Process 1 ignores a SIGKILL from its own container, but not the kernel's. It gets that as soon as it uses the CPU
+# with a limit of no CPU time. A shell or an init needs none: the server is its child.
+first=$(readlink /proc/1/exe 2>/dev/null || cat /proc/1/comm)
+case ${first##*/} in
+sh | ash | dash | bash | busybox | coreutils | sleep | pause | tini* | *-init | catatonit) target=children ;;
+*) target=first ;;
+esac
+
+case $1 in
+check)
+  if [ $target = first ] && ! prlimit --pid 1 --cpu >/dev/null 2>&1; then
+    echo "Its process 1 is the server, which only prlimit can kill. The image lacks that, or may not use it." >&2
+    exit 1
+  fi
+  echo $target
+  ;;
+kill)
+  (
+    sleep "$2"
+    [ $target = children ] || prlimit --pid 1 --cpu=0:0
+    kill -9 -1
+  ) </dev/null >/dev/null 2>&1 &
+  ;;
+esac
