@@ -3748,7 +3748,7 @@ paths:
         Return the operation that installs, probes, backs up, restores and removes each package.
 
         Its result has the `report`, also when it has failed. That of the suite also has `conformance`, with the
-        checks of each package.
+        checks of each package, and that of a soak has `soak`, with the seed and the steps.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -36486,6 +36486,17 @@ components:
           type: boolean
           description: Publish the suite's result with the version; for an owner of
             its provider.
+        soak:
+          type: integer
+          maximum: 100
+          minimum: 1
+          description: In place of the suite's checks, so many random transitions.
+            With `lose_node`, also drains.
+        seed:
+          type: integer
+          maximum: 2147483647
+          minimum: 0
+          description: Decides the soak's steps; by default random.
       additionalProperties: false
     Version:
       type: object

@@ -23,8 +23,10 @@ from services.builds import selectors as builds
 from services.core.actions.service_choices import validated_choice, values_of_new
 from services.core.actions.service_requests import check_cluster
 from services.core.rules import names
+from services.core.selectors import effective_values
 from services.metrics.selectors.monitoring import endpoint_of
 from services.verification import errors
+from services.verification.rules import soaks
 from services.verification.rules import trials as rules
 
 
@@ -34,6 +36,8 @@ class SuiteChoice:
 
     lose_node: bool
     publish: bool
+    soak: int = 0  # so many steps in place of the checks
+    seed: int | None = None
 
 
 @transaction.atomic
@@ -62,6 +66,8 @@ def request_verification(
         builds.registry_services(cluster.organization_id).filter(cluster=cluster).exists()
     )
     trials, steps = [], []
+    seed = suite.seed if suite and suite.seed is not None else secrets.randbelow(soaks.MOST_SEED)
+    soak = {"soak": suite.soak, "seed": seed} if suite and suite.soak else {}
     for version in versions:
         if problem := names.problem_with_place(version.package.provider.slug, version.package.name, namespace):
             raise errors.not_with_defaults(version.package.name, problem)
@@ -69,22 +75,26 @@ def request_verification(
         if suite:
             titles, parts = rules.SUITE_TITLES, list(rules.SUITE_TITLES)
             more = _suite_input(cluster, user, version, options, suite)
+            if soak:
+                parts = _soak_parts(version, more["values"], suite, seed)
+                titles, more = {part: soaks.title_of(part) for part in parts}, {**more, "seed": seed}
         else:
             _check_values(version, None, rules.values(version.definition, version.values, options))
             titles, parts, more = rules.TITLES, rules.parts(version.definition, has_registry=has_registry), {}
         registry = str(get_chart(user, cluster.organization, rules.REGISTRY).pk) if "registry" in parts else ""
         trials.append({"name": name, "version": str(version.pk), "parts": parts, "registry": registry, **more})
         steps += [(f"{name}-{part}", f"{version.package.title}: {titles[part].lower()}") for part in parts]
+    names_of_all = ", ".join(version.package.title for version in versions)
     operation = operations.request(
         kind="verify_cluster", organization=cluster.organization, requested_by=user, steps=steps, supersede=False,
-        summary=f"Verify {', '.join(version.package.title for version in versions)}",
+        summary=f"Soak with seed {seed}: {names_of_all}" if soak else f"Verify {names_of_all}",
         subject=("verify", cluster.pk, cluster.name),
-        input={"namespace": namespace, "trials": trials, "options": dict(options), "conformance": bool(suite)},
+        input={"namespace": namespace, "trials": trials, "options": dict(options), "conformance": bool(suite), **soak},
     )  # fmt: skip
     chosen = [f"{version.package.reference} {version.version}" for version in versions]
     detail: dict[str, Any] = {"packages": chosen, "namespace": namespace, "operation": str(operation.pk), **options}
     if suite:
-        detail |= {"conformance": True, "lose_node": suite.lose_node, "publish": suite.publish}
+        detail |= {"conformance": True, "lose_node": suite.lose_node, "publish": suite.publish, **soak}
     write_audit(cluster.organization, user, "cluster.verify", cluster, detail)
     return operation
 
@@ -119,6 +129,12 @@ def _suite_input(
         unchecked["grow"] = why_not
     before = str(previous.pk) if previous else ""
     return {"values": values, "previous": before, "unchecked": unchecked, "publish": suite.publish}
+
+
+def _soak_parts(version: Version, values: Mapping[str, Any], suite: SuiteChoice, seed: int) -> list[str]:
+    plan = version.definition["conformance"]["plan"]
+    merged = effective_values.merged(version, plan, values_of_new(version, plan, values))
+    return soaks.parts(soaks.transitions(version.definition, merged, has_nodes=suite.lose_node), suite.soak, seed)
 
 
 def _why_no_growth(version: Version, plan: str, values: Mapping[str, Any]) -> str:

@@ -15,6 +15,9 @@ NO_COUNT = "Its backups leave the ledger out, and it declares no count that coul
 DATA_LEFT_OUT = "Backups leave out the data that clients write."
 NODE_NOT_REQUESTED = "It was not requested, since somebody has to turn a node off."
 NODE_STAYED_ON = "Nobody turned the node off."
+NODE_NOT_DRAINED = "Nobody drained the node."
+SHARED_NODE = "The leader's node has more than one of the servers."
+NOT_SIGNED = "Not every server has logged a new certificate."
 NODES_NOT_VISIBLE = "The portal's account may not read the cluster's nodes."
 ONE_NODE = "The cluster has only one node for pods."
 NO_SERVER = "No pod that the package declares in nodes is running."
@@ -153,6 +156,29 @@ def not_recovered(seconds: int, reason: str) -> CheckFailed:
 def node_stayed_off(node: str) -> CheckFailed:
     """Return the failure of a check whose node did not return."""
     return CheckFailed("node_stayed_off", "The node did not come back", f"Turn on the node {node}.")
+
+
+def not_drained(node: str) -> CheckFailed:
+    """Return the failure of a service that holds up a drain."""
+    return CheckFailed(
+        "not_drained", "The node was not drained", f"{node} was cordoned, but the service's pods stayed."
+    )
+
+
+def node_stayed_cordoned(node: str) -> CheckFailed:
+    """Return the failure of a step whose node was not uncordoned."""
+    return CheckFailed("node_stayed_cordoned", "The node did not come back", f"Uncordon the node {node}.")
+
+
+def other_verdict(verdict: str, client: str, reason: str = "") -> CheckFailed:
+    """Return the failure of a verdict that a client would not share."""
+    detail = f"The portal says {verdict}, while the ledger {client}. {reason}"
+    return CheckFailed("other_verdict", "The portal's verdict is not the client's", detail.strip())
+
+
+def left_over(names: Sequence[str]) -> CheckFailed:
+    """Return the failure of a soak whose objects have outlived its services."""
+    return CheckFailed("left_over", "Objects are left over", f"{', '.join(names[:20])}.")
 
 
 def no_alert(seconds: int, why: str) -> CheckFailed:

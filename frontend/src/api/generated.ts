@@ -1342,7 +1342,7 @@ export interface paths {
          * @description Return the operation that installs, probes, backs up, restores and removes each package.
          *
          *     Its result has the `report`, also when it has failed. That of the suite also has `conformance`, with the
-         *     checks of each package.
+         *     checks of each package, and that of a soak has `soak`, with the seed and the steps.
          */
         post: operations["clusters_verify"];
         delete?: never;
@@ -13067,6 +13067,10 @@ export interface components {
             lose_node?: boolean;
             /** @description Publish the suite's result with the version; for an owner of its provider. */
             publish?: boolean;
+            /** @description In place of the suite's checks, so many random transitions. With `lose_node`, also drains. */
+            soak?: number;
+            /** @description Decides the soak's steps; by default random. */
+            seed?: number;
         };
         /** @description One published version. */
         Version: {

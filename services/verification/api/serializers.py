@@ -8,6 +8,7 @@ from rest_framework import serializers
 
 from anywhere.lib.api.serializers import In, Out
 from services.verification.models import VerificationOutcome
+from services.verification.rules import soaks
 
 URL = r"\Ahttps?://[\w.:/-]+\Z"
 
@@ -42,12 +43,25 @@ class VerifyClusterIn(In):
     publish = serializers.BooleanField(
         required=False, help_text="Publish the suite's result with the version; for an owner of its provider."
     )
+    soak = serializers.IntegerField(
+        min_value=1,
+        max_value=soaks.MOST_STEPS,
+        required=False,
+        help_text="In place of the suite's checks, so many random transitions. With `lose_node`, also drains.",
+    )
+    seed = serializers.IntegerField(
+        min_value=0, max_value=soaks.MOST_SEED, required=False, help_text="Decides the soak's steps; by default random."
+    )
 
     def validate(self, attrs: dict[str, Any]) -> dict[str, Any]:
         """Refuse options that would have no effect."""
-        for option in ("lose_node", "publish"):
+        for option in ("lose_node", "publish", "soak"):
             if attrs.get(option) and not attrs.get("conformance"):
                 raise serializers.ValidationError({option: "It is an option of the conformance suite."})
+        if "seed" in attrs and "soak" not in attrs:
+            raise serializers.ValidationError({"seed": "It is an option of a soak."})
+        if attrs.get("publish") and "soak" in attrs:
+            raise serializers.ValidationError({"publish": "A soak has no result for the catalogue."})
         if attrs.get("conformance") and not attrs.get("packages"):
             raise serializers.ValidationError({"packages": "Name the packages for the conformance suite."})
         if "version" in attrs and len(attrs.get("packages", ())) != 1:

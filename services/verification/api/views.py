@@ -24,12 +24,14 @@ class VerifyCluster(ApiView):
         """Return the operation that installs, probes, backs up, restores and removes each package.
 
         Its result has the `report`, also when it has failed. That of the suite also has `conformance`, with the
-        checks of each package.
+        checks of each package, and that of a soak has `soak`, with the seed and the steps.
         """
         cluster = get_cluster(request.user, id, to="change")
         body = self.read(VerifyClusterIn)
         packages, version = body.pop("packages", []), body.pop("version", "")
-        choice = actions.SuiteChoice(body.pop("lose_node", False), body.pop("publish", False))
+        choice = actions.SuiteChoice(
+            body.pop("lose_node", False), body.pop("publish", False), body.pop("soak", 0), body.pop("seed", None)
+        )
         suite = choice if body.pop("conformance", False) else None
         operation = actions.request_verification(cluster, request.user, packages, body, version, suite)
         return self.accepted(OperationOut(operation).data)

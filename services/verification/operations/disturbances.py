@@ -2,19 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from functools import partial
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.clusters.rules.inventory import repels_pods
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Conflict, Forbidden
 from anywhere.kubernetes.gateway import Object, Ref
-from anywhere.kubernetes.objects import is_condition_true, mappings_at, name_of, text_at
+from anywhere.kubernetes.objects import is_condition_true, mappings_at, name_of, text_at, value_at
 from anywhere.lib import node_requests
 from services.alerting.selectors.rule_states import rule_states
 from services.core.models import Service, Verdict
+from services.core.operations import cluster_jobs
+from services.core.operations.probing.probe_step import refresh_server_mounts
 from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release.live_objects import read_live_objects
 from services.core.rules.observing import roles
@@ -26,12 +29,27 @@ from services.verification.operations.progress import StepProgress
 
 LEADER_SECONDS, RECOVERY_SECONDS, PERSON_SECONDS = 60, 300, 1800
 QUIET_SECONDS, ALERT_SECONDS = 90, 180
+VERDICT_SECONDS, SIGN_SECONDS, LOAD_SECONDS = 90, 120, 15
 MISSING_TAG = "anywhere-does-not-exist"
 Victim = Sequence[str]  # the name, the uid and the node of a pod
 
 
 def _victim(pod: Object) -> Victim:
     return [name_of(pod), text_at(pod, "metadata", "uid"), text_at(pod, "spec", "nodeName")]
+
+
+def _is_cordoned(node: Object) -> bool:
+    return bool(value_at(node, "spec", "unschedulable"))
+
+
+def _write_until_back(ledger: LedgerJob, when: str, bring_back: Callable[[], bool]) -> bool:
+    """Require writes without a node, and return whether it has come back afterwards."""
+    try:
+        ledger.require_writes(when)
+    except errors.CheckFailed:
+        bring_back()  # its pods cannot be removed before that
+        raise
+    return bring_back()
 
 
 @dataclass(frozen=True)
@@ -73,11 +91,13 @@ class Disturbances:
         """Return all running pods of the release."""
 
         def running() -> list[Victim]:
-            manifest = self.gateways.helm.manifest(self.service.name, self.service.namespace)
-            pods = read_live_objects(self.gateways.kubernetes, manifest, self.service.namespace, events=False).pods
-            return [_victim(pod) for pod in pods if text_at(pod, "status", "phase") == "Running"]
+            return [_victim(pod) for pod in self._pods() if text_at(pod, "status", "phase") == "Running"]
 
         return list(self.progress.once("everyone", running))
+
+    def _pods(self) -> list[Object]:
+        manifest = self.gateways.helm.manifest(self.service.name, self.service.namespace)
+        return read_live_objects(self.gateways.kubernetes, manifest, self.service.namespace, events=False).pods
 
     def delete(self, victims: Sequence[Victim]) -> None:
         """Delete pods with the shortest grace period; never their successors."""
@@ -103,6 +123,16 @@ class Disturbances:
         if not self.progress.until("recovered", has_recovered, RECOVERY_SECONDS, "Waiting until it is healthy"):
             raise errors.not_recovered(RECOVERY_SECONDS, self.service.reason)
 
+    def require_verdict(self, verdict: Verdict, client: str) -> None:
+        """Return once the watcher has this verdict; `client` says what the ledger does meanwhile."""
+
+        def agrees() -> bool:
+            self.service.refresh_from_db(fields=["verdict", "reason"])
+            return self.service.verdict == verdict
+
+        if not self.progress.until(f"verdict:{verdict}", agrees, VERDICT_SECONDS, f"Waiting until it is {verdict}"):
+            raise errors.other_verdict(self.service.verdict, client, self.service.reason)
+
     def why_no_node_can_be_lost(self) -> str:
         """Return why the loss of a node cannot be checked on this cluster, or ""."""
         try:
@@ -112,25 +142,58 @@ class Disturbances:
         usable = [node for node in nodes if is_condition_true(node, "Ready") and not repels_pods(node)]
         return "" if usable[1:] else errors.ONE_NODE
 
+    def why_crowded(self) -> str:
+        """Return why the leader's node is one too many to lose, or ""."""
+        node = self.leader()[2]
+        return errors.SHARED_NODE if [_victim(pod)[2] for pod in self.target().all()].count(node) > 1 else ""
+
     def lose_node(self, node: str, ledger: LedgerJob) -> str:
         """Have a node turned off and, once writes flow without it, on again; return why it was not checked, or ""."""
-
-        def turned(power: str) -> bool:
-            def has_happened() -> bool:
-                found = self.gateways.kubernetes.find(Ref.named("Node", node)) or {}
-                return is_condition_true(found, "Ready") == (power == node_requests.ON)
-
-            return bool(self.progress.until(power, has_happened, PERSON_SECONDS, node_requests.text(power, node)))
-
-        if not turned(node_requests.OFF):
+        if not self._request(node_requests.OFF, node, lambda found: not is_condition_true(found, "Ready")):
             return errors.NODE_STAYED_ON
-        try:
-            ledger.require_writes("while the node was off")
-        except errors.CheckFailed:
-            turned(node_requests.ON)  # its pods cannot be removed before that
-            raise
-        if not turned(node_requests.ON):
+        turn_on = partial(self._request, node_requests.ON, node, lambda found: is_condition_true(found, "Ready"))
+        if not _write_until_back(ledger, "while the node was off", turn_on):
             raise errors.node_stayed_off(node)
+        return ""
+
+    def drain_node(self, node: str, ledger: LedgerJob) -> str:
+        """Have a node drained and, once writes flow without it, uncordoned; return why it was not checked, or ""."""
+
+        def is_drained(found: Object) -> bool:
+            return _is_cordoned(found) and not any(_victim(pod)[2] == node for pod in self._pods())
+
+        uncordon = partial(self._request, node_requests.UNCORDON, node, lambda found: not _is_cordoned(found))
+        if not self._request(node_requests.DRAIN, node, is_drained):
+            if self.progress.once("cordoned", lambda: _is_cordoned(self._node(node))):
+                uncordon()
+                raise errors.not_drained(node)
+            return errors.NODE_NOT_DRAINED
+        if not _write_until_back(ledger, "while the node was drained", uncordon):
+            raise errors.node_stayed_cordoned(node)
+        return ""
+
+    def _node(self, name: str) -> Object:
+        return self.gateways.kubernetes.find(Ref.named("Node", name)) or {}
+
+    def _request(self, verb: str, node: str, has_happened: Callable[[Object], bool]) -> bool:
+        """Ask a person or the command line for something; return whether it has happened in time."""
+        request = node_requests.text(verb, node)
+        return bool(self.progress.until(verb, lambda: has_happened(self._node(node)), PERSON_SECONDS, request))
+
+    def await_certificate(self, host: str) -> str:
+        """Wait until each server has logged a certificate for a host; return why it was not checked, or ""."""
+
+        def has_signed(pod: Object) -> bool:
+            logs = (cluster_jobs.log(self.gateways.kubernetes, pod, name, 500) for name in cluster_jobs.states(pod))
+            return any(f"DNS:{host}" in line for lines in logs for line in lines)
+
+        def have_signed() -> bool:
+            return all(map(has_signed, self.target().all()))
+
+        self.progress.once("refreshed", lambda: refresh_server_mounts(self.gateways, self.service))
+        if not self.progress.until("signed", have_signed, SIGN_SECONDS, "Waiting for new certificates"):
+            return errors.NOT_SIGNED
+        self.progress.pause("loaded", LOAD_SECONDS, "Waiting until the servers load them")
         return ""
 
     def raise_alert(self) -> None:

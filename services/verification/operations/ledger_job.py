@@ -64,8 +64,11 @@ class LedgerJob:
         """Return the reference of its Job."""
         return job_of(self.progress, self.service, self.purpose)
 
-    def start(self, first: int | None, not_on: str = "") -> None:
-        """Start to write from `first` upward; without one, it only reads, with a copy of the binding as it is now."""
+    def start(self, first: int | None, not_on: str = "", entries: Mapping[str, str] | None = None) -> None:
+        """Start to write from `first` upward; without one, it only reads, with a copy of the binding as it is now.
+
+        In that copy, `entries` replace the binding's own.
+        """
 
         def started() -> str:
             service, servers = self.service, CommandTarget.of(self.kubernetes, self.service, "")
@@ -75,7 +78,9 @@ class LedgerJob:
             if (mount := ledger.mount_of([*servers.all(), *others], name)) is None:
                 raise errors.ledger_not_started(errors.no_container(name))
             pod = ledger.pod(self.declared, mount, secret_of(service) if first else self.job.name, first, not_on)
-            copies = [] if first else [{"apiVersion": "v1", "kind": "Secret", "data": self.binding()}]
+            copies = (
+                [] if first else [{"apiVersion": "v1", "kind": "Secret", "data": {**self.binding(), **(entries or {})}}]
+            )
             mirrored = jobs.mirrored(pod, mount, backups.mirror_of(service))
             start_job(self.progress, self.kubernetes, self.job, mirrored, copies)
             return text_at(cluster_jobs.last_pod(self.kubernetes, self.job), "metadata", "uid")
@@ -98,11 +103,16 @@ class LedgerJob:
 
     def require_writes(self, when: str) -> None:
         """Return once further writes were acknowledged; `when` completes the sentence of the failure."""
-        mark = self.progress.once(f"{when}:mark", self._count)
-        flows = self.progress.until(when, lambda: self._count() >= mark + FLOWING, FLOW_SECONDS, "Waiting for writes")
+        mark = self.progress.once(f"{when}:mark", self.count)
+        flows = self.progress.until(when, lambda: self.count() >= mark + FLOWING, FLOW_SECONDS, "Waiting for writes")
         if not flows:
             complaints = self._target.run(self.pod(), ledger.command("errors"), ASK_SECONDS).lines
             raise errors.no_writes(when, FLOW_SECONDS, complaints)
+
+    def count(self) -> int:
+        """Return how many writes were acknowledged."""
+        answer = self._target.run(self.pod(), ledger.command("count"), ASK_SECONDS).answer
+        return int(answer) if answer.isdecimal() else 0
 
     def stop(self) -> ledger.Record:
         """Stop writing, and return the record."""
@@ -124,10 +134,6 @@ class LedgerJob:
     def _target(self) -> CommandTarget:
         secrets = {*self.progress.run.secrets, *self.service.secret_texts}
         return CommandTarget(self.kubernetes, self.service.namespace, self.job.name, ledger.CONTAINER, secrets)
-
-    def _count(self) -> int:
-        answer = self._target.run(self.pod(), ledger.command("count"), ASK_SECONDS).answer
-        return int(answer) if answer.isdecimal() else 0
 
     def _output(self, verb: str, seconds: float) -> str:
         output = bytearray()

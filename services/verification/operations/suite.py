@@ -79,14 +79,8 @@ class Suite(Trial):
 
     def perform(self, part: str, step: str) -> str:
         """Make a check. What the cluster refuses fails it, so that the scratch services are still removed."""
-        methods = {
-            "install": self._install, "backup": self._backup, "restore": self._restore, "rotate": self._rotate,
-            "pod": self._pod, "all": self._all, "node": self._node, "out": self._out, "in": self._in,
-            "alert": self._alert, "upgrade": self._upgrade, "grow": self._grow, "remove": self._remove,
-            "full": self._full, "group": self._group,
-        }  # fmt: skip
         try:
-            why_not = self.unchecked.get(part) or methods[part](step)
+            why_not = self.unchecked.get(part) or self._method(part)(step)
         except GatewayError as error:
             self.run.raise_if_cancelled()
             if error.retryable or error.outcome_unknown:
@@ -96,13 +90,23 @@ class Suite(Trial):
         self.run.detail(step, "".join(self.findings(part)))
         return why_not
 
+    def _method(self, part: str) -> Callable[[str], str]:
+        methods = {
+            "install": self._install, "backup": self._backup, "restore": self._restore, "rotate": self._rotate,
+            "pod": self._pod, "all": self._all, "node": self._node, "out": self._out, "in": self._in,
+            "alert": self._alert, "upgrade": self._upgrade, "grow": self._grow, "remove": self._remove,
+            "full": self._full, "group": self._group,
+        }  # fmt: skip
+        return methods[part]
+
     def findings(self, part: str) -> list[str]:
         """Return the figures of a check as a line."""
         found, remark = self._progress(part).get("figures"), self._progress(part).get("remark")
         return ["; ".join(filter(None, (ledger.described(found), remark)))] if found else []
 
-    def conclude(self) -> None:
-        """Save the result for the operation, and publish it with the version if that was requested."""
+    def conclude(self, lines: list[str]) -> None:
+        """Save the result for the operation too, and publish it with the version if that was requested."""
+        super().conclude(lines)
         chart, plan = self.chart, self.declared["plan"]
         result = {
             "package": chart.package.name, "version": chart.version, "content": publishing.content_of(chart),
@@ -164,7 +168,7 @@ class Suite(Trial):
             check.require_recovery()
             job.require_writes("afterwards")
             if earlier is None:
-                earlier = self._acknowledged([part for part in self.parts if part not in ("restore", "upgrade")])
+                earlier = self._acknowledged(self._kept_parts())
             record, problems = job.stop(), [""]
             spans.append((first, max((number for _, number in record), default=first)))
 
@@ -175,6 +179,8 @@ class Suite(Trial):
 
             if not (found := progress.until("read", compared, READABLE_SECONDS, "Reading the ledger")):
                 raise errors.not_read(problems[0])
+            if not found["lost"]:
+                self._confirm(check)
             self.run.add_to_input(**{progress.step: ledger.as_ranges(number for _, number in record)})
             progress.save("figures", found)
         job.delete()
@@ -183,6 +189,13 @@ class Suite(Trial):
         if (found := progress.get("figures"))["lost"]:
             raise errors.writes_lost(found["lost"])
         return str(progress.get("disturbed") or "")
+
+    def _kept_parts(self) -> list[str]:
+        """Return the checks whose numbers the service must have."""
+        return [part for part in self.parts if part not in ("restore", "upgrade")]
+
+    def _confirm(self, check: RunningCheck) -> None:
+        """Check what else must hold once the ledger was read."""
 
     def _spans(self) -> list[tuple[int, int]]:
         """Return the first and the last acknowledged number of each check that has ended."""
@@ -214,9 +227,7 @@ class Suite(Trial):
     def _backup(self, step: str) -> str:
         with self._at(step) as check:
             service = check.service
-            if not backup_selectors.find_storage(service):
-                return errors.NO_STORAGE
-            if reason := backup_selectors.why_unsupported(service):
+            if reason := self._why_no_backup(service):
                 return reason
             is_backed_up = self.declared.get("backedUp", True)
             note = backup_selectors.declared(service).get("note", "" if is_backed_up else errors.DATA_LEFT_OUT)
@@ -224,8 +235,13 @@ class Suite(Trial):
             if not is_backed_up:
                 check.progress.once("counted", lambda: self._count(check))
             request = partial(backups.request_backup, service, self.user)
-            self._measure(check, lambda: self._delegate(step, request, "back_up", self.name))
+            self._measure(check, lambda: self._delegate(step, request, "back_up", service.name))
         return ""
+
+    def _why_no_backup(self, service: Service) -> str:
+        return (
+            backup_selectors.why_unsupported(service) if backup_selectors.find_storage(service) else errors.NO_STORAGE
+        )
 
     def _restore(self, step: str) -> str:
         if self.notes("backup"):
@@ -242,7 +258,7 @@ class Suite(Trial):
         self.uninstall(step, check.service)
         return ""
 
-    def _count(self, check: RunningCheck) -> str:
+    def _count(self, check: RunningCheck, purpose: str = "count") -> str:
         """Return what the package's `count` finds in a service, as a drill asks it; "" if it has none."""
         service, kubernetes = check.service, check.gateways.kubernetes
         drill, commands = scratch_services.declared(service) or {}, backup_selectors.hooks_of(service)
@@ -253,7 +269,7 @@ class Suite(Trial):
         pods = read_live_objects(kubernetes, manifest, service.namespace, events=False).pods
         if (client := hooks.client_of(commands, manifest, pods)) is None:
             raise errors.not_counted([hooks.NO_CLIENT], ())
-        job = ledger_job.job_of(check.progress, service, "count")
+        job = ledger_job.job_of(check.progress, service, purpose)
         pod = jobs.mirrored(
             hooks.count_pod(job.name, commands, client), client.mount, backup_selectors.mirror_of(service)
         )
@@ -271,27 +287,30 @@ class Suite(Trial):
                 return reason
             former = LedgerJob(check.progress, check.ledger.kubernetes, check.service, check.ledger.declared, "former")
 
-            def is_refused() -> bool:
-                """Return whether two reads fail while the new password works: one may fail in an outage."""
-                return not former.read()[0] and bool(check.ledger.read()[0]) and not former.read()[0]
-
             def rotated() -> None:
                 former.start(None)
                 if not check.progress.once("former-works", lambda: bool(former.read()[0])):
                     raise errors.not_read(former.read()[1])
                 try:
                     self._delegate(
-                        step, partial(logins.request_rotation, check.service, self.user), "rotate", self.name
+                        step, partial(logins.request_rotation, check.service, self.user), "rotate", check.service.name
                     )
                 except WaitFor:  # a rotation restarts bound services; the ledger gets the new binding in place
                     refresh_mounts(check.gateways, check.service, name_of(check.ledger.pod()))
                     raise CheckAgain(LOOK_SECONDS) from None
-                if not check.progress.until("refused", is_refused, REFUSAL_SECONDS, errors.STILL_OPEN):
-                    raise errors.former_password_works()
-                former.delete()
+                self._require_refusal(check, former)
 
             self._measure(check, rotated)
         return ""
+
+    def _require_refusal(self, check: RunningCheck, former: LedgerJob) -> None:
+        def is_refused() -> bool:
+            """Return whether two reads fail while the new password works: one may fail in an outage."""
+            return not former.read()[0] and bool(check.ledger.read()[0]) and not former.read()[0]
+
+        if not check.progress.until(f"{former.purpose}:refused", is_refused, REFUSAL_SECONDS, errors.STILL_OPEN):
+            raise errors.former_password_works()
+        former.delete()
 
     def _pod(self, step: str) -> str:
         with self._at(step) as check:
@@ -340,9 +359,12 @@ class Suite(Trial):
         return self._scale(step, rule, now, more)
 
     def _in(self, step: str) -> str:
-        if self.notes("out"):
+        return self._scale_back(step, "out")
+
+    def _scale_back(self, step: str, part: str) -> str:
+        if self.notes(part):
             return errors.NOT_SCALED_OUT
-        out = self._progress("out")
+        out = self._progress(part)
         return self._scale(step, out.get("rule"), out.get("replicas"), out.get("rule")["replicas"])
 
     def _scale(self, step: str, rule: dict[str, Any], now: int, replicas: int) -> str:

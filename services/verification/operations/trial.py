@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
 from functools import partial
+from typing import Any
 
 from django.utils import timezone
 
@@ -100,28 +101,41 @@ class Trial:
             if part != "remove" and self.state(part) == "pending" and any(map(self.failed, self.parts)):
                 self.run.skip(f"{self.name}-{part}", "an earlier check failed")
             self.check(part)
-        chart = self.chart
-        checks = [
-            (self.titles[part], self.outcome(part), self.notes(part) + self.findings(part)) for part in self.parts
-        ]
-        lines = trials.package_report(f"{chart.package.reference} {chart.version}", checks, self.notes("images"))
-        states = {state for _, state, _ in checks}
-        partly = VerificationOutcome.PARTIAL if "skipped" in states else VerificationOutcome.PASSED
+        checks = [(self.title(part), self.outcome(part), self.notes(part) + self.findings(part)) for part in self.parts]
+        lines = trials.package_report(self.heading(), checks, self.notes("images"))
         with self.run.fenced():
-            PackageVerification.objects.filter(cluster=self.cluster, version__package=chart.package).delete()
-            PackageVerification.objects.create(
-                cluster=self.cluster, version=chart, report=joined([self.run.checkpoint["environment"], lines]),
-                outcome=VerificationOutcome.FAILED if "failed" in states else partly,
-            )  # fmt: skip
-            self.conclude()
+            self.conclude(lines)
             self.run.save_checkpoint(**{self.name: lines})
+
+    def title(self, part: str) -> str:
+        """Return the title of a check."""
+        return self.titles[part]
+
+    def heading(self) -> str:
+        """Return the first line of the report."""
+        return f"{self.chart.package.reference} {self.chart.version}"
 
     def findings(self, part: str) -> list[str]:
         """Return what a check has measured."""
         return []
 
-    def conclude(self) -> None:
-        """Save what else follows from the checks, in the transaction of their result."""
+    def problem(self, part: str) -> str:
+        """Return the first line about a failed check."""
+        return f"{self.chart.package.title}: {self.notes(part)[0]}"
+
+    def problems(self) -> list[str]:
+        """Return the first line about each failed check."""
+        return [self.problem(part) for part in self.parts if self.failed(part)]
+
+    def conclude(self, lines: list[str]) -> None:
+        """Save the result, with these lines of the report, as the package's latest on the cluster."""
+        chart, states = self.chart, set(map(self.outcome, self.parts))
+        partly = VerificationOutcome.PARTIAL if "skipped" in states else VerificationOutcome.PASSED
+        PackageVerification.objects.filter(cluster=self.cluster, version__package=chart.package).delete()
+        PackageVerification.objects.create(
+            cluster=self.cluster, version=chart, report=joined([self.run.checkpoint["environment"], lines]),
+            outcome=VerificationOutcome.FAILED if "failed" in states else partly,
+        )  # fmt: skip
 
     def outcome(self, part: str) -> str:
         """Return how a check has ended, as a key of `trials.WORDS`."""
@@ -161,9 +175,13 @@ class Trial:
                 Service.objects.filter(pk=str(operation.subject_id)).update(is_trial=True)
             return operation
 
-        child = children.delegate(self.run, step, request_and_mark, kind=kind, subject_name=name)
+        child = children.delegate(self.run, step, request_and_mark, kind=kind, subject_name=name, **self._of_step(step))
         assert child is not None
         return child
+
+    def _of_step(self, step: str) -> dict[str, Any]:
+        """Return what tells a step's operations from others of the same kind and service."""
+        return {}
 
     def _install_as(self, step: str, name: str, chart: Version) -> str:
         def request() -> Operation:
@@ -210,9 +228,9 @@ class Trial:
             return errors.NO_BACKUP if self.notes("backup") else ""
         return trials.why_not_probed(self.restore_copy(step, self._source()).steps)
 
-    def restore_copy(self, step: str, source: Service) -> Operation:
+    def restore_copy(self, step: str, source: Service, name: str = "") -> Operation:
         """Return the install of a second service from the newest backup, once it has succeeded."""
-        name = f"{self.name}-copy"
+        name = name or f"{self.name}-copy"
 
         def request() -> Operation:
             install = backups.request_restore(

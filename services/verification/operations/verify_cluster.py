@@ -6,17 +6,16 @@ whose scratch services are then removed, as they are when the operation is cance
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-
 from anywhere import __version__
 from anywhere.clusters.models import Cluster
 from anywhere.operations.errors import Cancelled
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.verification import errors
+from services.verification.operations.soak import Soak
 from services.verification.operations.suite import Suite
 from services.verification.operations.trial import Trial, joined, listed
-from services.verification.rules.trials import SUITE_TITLES, TITLES, environment
+from services.verification.rules.trials import environment
 
 DEADLINE_SECONDS = 24 * 3600  # each child has its own, and the removal has to follow the slowest
 
@@ -25,7 +24,7 @@ DEADLINE_SECONDS = 24 * 3600  # each child has its own, and the removal has to f
 def verify_cluster(run: Run) -> None:
     """Run the checks of each package and save its result; the operation's result is the whole report."""
     cluster = Cluster.objects.get(pk=str(run.operation.subject_id))
-    kind = Suite if run.input.get("conformance") else Trial
+    kind = Soak if run.input.get("soak") else Suite if run.input.get("conformance") else Trial
     trials = [kind(run, cluster, **one) for one in run.input["trials"]]
     run.confirm()
     try:
@@ -40,14 +39,10 @@ def verify_cluster(run: Run) -> None:
         run.ignore_stops()
         for trial in (trial for trial in trials if trial.services()):
             trial.check("remove")
-        raise Cancelled(" ".join(_problems(trials, "remove")) or errors.REMOVED) from None
+        left = [trial.problem("remove") for trial in trials if trial.failed("remove")]
+        raise Cancelled(" ".join(left) or errors.REMOVED) from None
     sections = [run.checkpoint["environment"], *(run.checkpoint[trial.name] for trial in trials)]
     run.result = {"report": joined(sections)}
-    if kind is Suite:
-        run.result["conformance"] = run.checkpoint["conformance"]
-    if problems := _problems(trials, *(TITLES | SUITE_TITLES)):
+    run.result |= {key: run.checkpoint[key] for key in ("conformance", "soak") if key in run.checkpoint}
+    if problems := [problem for trial in trials for problem in trial.problems()]:
         raise errors.failed(cluster.name, problems)
-
-
-def _problems(trials: Iterable[Trial], *parts: str) -> list[str]:
-    return [f"{one.chart.package.title}: {one.notes(part)[0]}" for one in trials for part in parts if one.failed(part)]

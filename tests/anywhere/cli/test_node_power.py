@@ -31,6 +31,14 @@ def test_a_node_is_turned_off_and_on_once_however_the_suite_ends(log, end):
     assert log.read_text().splitlines() == ["off node2", "on node2"]
 
 
+def test_a_drained_node_is_uncordoned_when_the_soak_ends_early(log):
+    power = recording(log)
+    for step in [asks("drain"), asks("uncordon"), asks("drain")]:
+        power.on_step(step)
+    power.restore()
+    assert log.read_text().splitlines() == ["drain node2", "uncordon node2"] * 2
+
+
 def test_a_command_that_fails_is_quoted_and_its_node_is_turned_on(log):
     power = recording(log, '[ "$1" = on ] || { echo no power switch >&2; exit 1; }')
     with pytest.raises(CliError) as failed:

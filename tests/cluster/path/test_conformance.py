@@ -1,5 +1,7 @@
 """Each bundled engine passes the conformance suite, and packages that are broken on purpose fail it.
 
+Each also passes a soak with a random seed. SEED=N repeats one, and STEPS=N sets its length.
+
 With SAVE_RESULT=1, the result of an engine is written into its chart, as the catalogue shows it. SHORT=1 saves some
 minutes: without monitoring and an earlier version, the alert and the upgrade are not checked.
 
@@ -13,6 +15,7 @@ import base64
 import json
 import os
 import re
+import secrets
 import shutil
 import subprocess
 from contextlib import nullcontext
@@ -44,6 +47,16 @@ AREAS = {
     "postgresql": "postgresql",
     "valkey": "valkey",
 }
+SOAK_AREAS = {"valkey": "valkey-nats-soak", "nats": "valkey-nats-soak"}
+SOAK_STEPS = {"postgresql": 25}  # of the others 10; the servers in Java take minutes for each
+NODE_COMMAND = """\
+#!/bin/sh
+case $1 in
+drain) exec kubectl drain "$2" --ignore-daemonsets --delete-emptydir-data --timeout=300s ;;
+uncordon) exec kubectl uncordon "$2" ;;
+*) exec $ANYWHERE_CLUSTER_TOOL node "$@" ;;
+esac
+"""
 LAST_RELEASE = "d2877d16"
 IS_SHORT = bool(os.environ.get("SHORT"))
 ALWAYS_CHECKED = ("install", "backup", "restore", "pod", "all", "node", "group", *([] if IS_SHORT else ["alert"]))
@@ -81,16 +94,18 @@ def disks(store):
 
 
 @pytest.fixture
-def power(kubectl):
-    """Return the command for --node-command. A test that is interrupted leaves no node off."""
+def power(kubectl, tmp_path):
+    """Return the command for --node-command. A test that is interrupted leaves no node off or cordoned."""
     assert os.environ.get("ANYWHERE_CLUSTER_TOOL"), "Set ANYWHERE_CLUSTER_TOOL, which switches nodes off."
-    yield f"{os.environ['ANYWHERE_CLUSTER_TOOL']} node"
+    (script := tmp_path / "node.sh").write_text(NODE_COMMAND)
+    yield f"sh {script}"
     for node in kubectl("get", "nodes", "-o", "jsonpath={.items[*].metadata.name}").split():
         turn("node", "on", node)
+        kubectl("uncordon", node)
 
 
-def run_suite(aw, kubectl, package, *options):
-    """Return the operation and its checks by name, once nothing of it is left."""
+def verify(aw, kubectl, package, *options):
+    """Return the operation, once nothing of it is left."""
     ended = aw.json(
         "clusters", "verify", "real", "--conformance", "--package", package, *options, code=None, seconds=2520
     )
@@ -99,6 +114,12 @@ def run_suite(aw, kubectl, package, *options):
     print(*(f"{step['started_at']} {step['title']}" for step in ended["steps"]), sep="\n")
     left = partial(kubectl, "-n", NAMESPACE, "get", "pods,pvc,jobs,secrets", "-o", "name")
     aw.wait_for(lambda: not left(), 90, f"the removal of {left().split()}")
+    return ended
+
+
+def run_suite(aw, kubectl, package, *options):
+    """Return the operation and its checks by name."""
+    ended = verify(aw, kubectl, package, *options)
     return ended, {check["name"]: check for check in ended["result"]["conformance"][0]["checks"]}
 
 
@@ -139,6 +160,22 @@ def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, disks, power, ind
     shown = aw.json("catalog", "show", engine)["conformance"]
     assert {"Survives a node", "Restores"} <= set(shown["promises"])
     assert json.loads((folder / "conformance.json").read_text())["checks"] == list(checks.values())
+
+
+@pytest.mark.timeout(2640)
+@pytest.mark.parametrize("engine", [case(engine, area=SOAK_AREAS.get(engine, f"{engine}-soak")) for engine in ENGINES])
+def test_a_bundled_engine_survives_a_soak(aw, api, kubectl, disks, power, index, jars, tmp_path, engine):
+    seed = int(os.environ.get("SEED") or secrets.randbelow(10**6))
+    count = int(os.environ.get("STEPS") or SOAK_STEPS.get(engine, 10))
+    print(f"SEED={seed} STEPS={count}", flush=True)
+    has_previous = not IS_SHORT and publish_previous(api, engine, tmp_path)
+    options = ("--soak", str(count), "--seed", str(seed), "--node-command", power, "--pypi-mirror", index, *jars)
+    ended = verify(aw, kubectl, engine, *options)
+    assert ended["state"] == "succeeded", ended["error"]
+    (soak,) = ended["result"]["soak"]
+    assert (soak["seed"], len(soak["steps"])) == (seed, count + 4)
+    reasons = {step["detail"] for step in soak["steps"]} - {"", errors.SHARED_NODE}
+    assert reasons == (set() if has_previous else {errors.NO_PREVIOUS})
 
 
 @pytest.mark.release("mariadb-conformance")

@@ -1,4 +1,4 @@
-"""Turns a node off and on with a person's own command, when a step of the conformance suite asks for that."""
+"""Turns a node off and on, or drains it, with a person's own command, when a step of the suite asks for that."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class NodePower:
     """Without a command, it only passes the request on to the person."""
 
     command: str
-    off: str = ""  # the node that it has turned off
+    undo: tuple[str, str] | None = None  # what brings back the node that it has taken away
     last: tuple[str, str] | None = None
 
     def on_step(self, step: dict[str, Any]) -> None:
@@ -33,12 +33,12 @@ class NodePower:
                 self._turn(*request)
 
     def restore(self) -> None:
-        """Turn on the node that is still off, however the suite has ended."""
-        if self.off:
-            self._turn(node_requests.ON, self.off)
+        """Bring back the node that is still off or drained, however the suite has ended."""
+        if self.undo:
+            self._turn(*self.undo)
 
     def _turn(self, power: str, node: str) -> None:
-        self.off = node if power == node_requests.OFF else ""
+        self.undo = (node_requests.UNDONE_BY[power], node) if power in node_requests.UNDONE_BY else None
         try:
             words = [*shlex.split(self.command), power, node]
             done = subprocess.run(words, capture_output=True, text=True, timeout=SECONDS, check=False)  # noqa: S603

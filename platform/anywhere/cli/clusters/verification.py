@@ -16,6 +16,7 @@ from anywhere.cli.lib.errors import DONE, FAILED
 from anywhere.cli.lib.session import connected
 
 RESULT = "conformance.json"
+STEP_SECONDS = 600
 
 
 def verify(
@@ -32,11 +33,18 @@ def verify(
     conformance: Annotated[
         bool, typer.Option("--conformance", help="Run the conformance suite on each package's replicated plan.")
     ] = False,
+    soak: Annotated[
+        int | None, typer.Option(metavar="STEPS", help="In place of the suite's checks, so many random transitions.")
+    ] = None,
+    seed: Annotated[int | None, typer.Option(help="Repeat the steps of the soak that had this seed.")] = None,
     lose_node: Annotated[
         bool, typer.Option("--lose-node", help="In the suite, wait for you to turn a node off and on again.")
     ] = False,
     node_command: Annotated[
-        str, typer.Option(help="As --lose-node, by a command that gets `off NODE` or `on NODE`.")
+        str,
+        typer.Option(
+            help="As --lose-node, by a command that gets `off NODE` or `on NODE`; in a soak also `drain` or `uncordon`."
+        ),
     ] = "",
     publish: Annotated[
         bool, typer.Option("--publish", help="Publish the suite's result with the version, as its provider.")
@@ -46,7 +54,7 @@ def verify(
     ] = None,
     last: Annotated[bool, typer.Option("--last", help="Only print the latest report of each package.")] = False,
     wait: Annotated[bool, output.wait_option("Wait, and print the report.")] = True,
-    timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 3600,
+    timeout: Annotated[float, typer.Option(help="Seconds to wait at most; a soak gets 600 more for each step.")] = 3600,
 ) -> int:
     """Prove that packages work on a cluster: install, probe, back up, restore and remove each of them."""
     client = connected()
@@ -58,6 +66,8 @@ def verify(
         return DONE
     if node_command and not wait:
         raise typer.BadParameter("It cannot be used with --no-wait.", param_hint="--node-command")
+    if save and soak is not None:
+        raise errors.result_not_saved("A soak has no result for the catalogue.")
     if save and not (conformance and wait and len(package or ()) == 1):
         raise errors.result_not_saved("--save needs --conformance and one --package, and has to wait.")
     if save and not (save / "Chart.yaml").is_file():
@@ -67,7 +77,10 @@ def verify(
         "conformance": conformance, "lose_node": lose_node or bool(node_command), "publish": publish,
         "pypi_mirror": pypi_mirror, "maven_mirror": maven_mirror,
     }  # fmt: skip
-    operation = client.post(f"clusters/{cluster['id']}/verify/", {key: value for key, value in given.items() if value})
+    body = {key: value for key, value in given.items() if value}
+    numbers = {key: value for key, value in (("soak", soak), ("seed", seed)) if value is not None}
+    operation = client.post(f"clusters/{cluster['id']}/verify/", body | numbers)
+    timeout += STEP_SECONDS * (soak or 0) * len(package or ())
     if not wait or (output.options.json and not conformance):
         return output.follow(client, operation, wait, timeout)
     power = NodePower(node_command)

@@ -22,11 +22,15 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
     image_registry: '',
     pypi_mirror: '',
     maven_mirror: '',
+    soak: '',
+    seed: '',
   })
   const [suite, setSuite] = useState({ conformance: false, lose_node: false, publish: false })
   const given = { packages: suite.conformance ? 'postgresql, valkey' : 'postgresql, valkey, webapp', ...typed }
   const isOwner = useRole() === 'owner'
   const packages = given.packages.split(/[\s,]+/).filter(Boolean)
+  const isSoak = suite.conformance && given.soak.trim() !== ''
+  const soak = { soak: Number(given.soak), seed: given.seed.trim() ? Number(given.seed) : undefined, publish: false }
   const verify = useMutation({
     mutationFn: () =>
       api.post('/clusters/{id}/verify/', {
@@ -35,6 +39,7 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
           packages,
           version: (packages.length === 1 && given.version.trim()) || undefined,
           ...(suite.conformance ? suite : {}),
+          ...(isSoak ? soak : {}),
           storage_class: given.storage_class.trim() || undefined,
           image_registry: given.image_registry.trim() || undefined,
           pypi_mirror: given.pypi_mirror.trim() || undefined,
@@ -72,7 +77,7 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
       onClose={onClose}
       verb="Verify"
       busy={verify.isPending}
-      disabled={packages.length === 0}
+      disabled={packages.length === 0 || (isSoak && !/^\d+$/.test(given.soak.trim() + given.seed.trim()))}
       problem={verify.error}
       onConfirm={() => verify.mutate()}
     >
@@ -93,13 +98,23 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
           'The replicated plan is killed, scaled and upgraded while a client writes. The package has to offer it.',
         )}
         {suite.conformance &&
+          field(
+            'soak',
+            'Soak steps',
+            'Up to 100 random transitions of one service, in place of the checks. Empty: no soak.',
+          )}
+        {isSoak && field('seed', 'Seed', 'Repeats the steps of an earlier soak. Empty: a random one.')}
+        {suite.conformance &&
           option(
             'lose_node',
             'Lose a node',
-            'A step names a node, and waits for you to turn it off and on again. All else on that node stops too.',
+            isSoak
+              ? 'Steps name a node, and wait for you to drain it or turn it off. All else on that node stops too.'
+              : 'A step names a node, and waits for you to turn it off and on again. All else on that node stops too.',
           )}
         {suite.conformance &&
           isOwner &&
+          !isSoak &&
           option(
             'publish',
             'Publish the result',

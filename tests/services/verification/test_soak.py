@@ -1,0 +1,156 @@
+"""The soak in memory: its steps, what fails it, and what it tells then."""
+
+from __future__ import annotations
+
+from collections import Counter
+
+import pytest
+
+from anywhere.operations.models import Operation
+from services.verification.models import PackageVerification
+from services.verification.rules import soaks
+from tests.services.core.operations.conftest import let_pass, world
+from tests.services.verification.ledgers import (
+    EVERYTHING,
+    _short_waits,
+    cell,
+    follow_requests,
+    publish,
+    request,
+    run_suite,
+    storage,
+)
+
+__all__ = ["_short_waits", "cell", "storage", "world"]
+ALL = [
+    "switch",
+    "rotate",
+    "renew",
+    "out",
+    "in",
+    "restart",
+    "suspend",
+    "backup",
+    "restore",
+    "pod",
+    "all",
+    "drain",
+    "node",
+]
+SWITCH = {
+    "name": "switch-over",
+    "title": "Switch",
+    "summary": "Switches.",
+    "steps": [{"title": "Switch", "pods": "one", "command": ["switch"]}],
+}
+
+
+def drawn(possible, steps, seed):
+    return [soaks.transition_of(part) for part in soaks.parts(possible, steps, seed)[2:-2]]
+
+
+def test_a_seed_always_gives_the_same_steps():
+    assert drawn(ALL, 6, 7) == drawn(ALL, 30, 7)[:6] == ["pod", "all", "backup", "drain", "out", "in"]
+    assert drawn(ALL, 6, 8) != drawn(ALL, 6, 7)
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_a_round_has_every_transition_twice_and_takes_no_node_from_a_scaled_service(seed):
+    steps = drawn(ALL, 26, seed)
+    assert min(Counter(steps)[name] for name in ALL if name not in ("out", "in")) >= 2
+    marks = "".join({"out": "(", "in": ")", "drain": "n", "node": "n"}.get(name, "") for name in drawn(ALL, 100, seed))
+    assert set(marks.replace("()", "").removesuffix("(")) == {"n"}
+
+
+def test_what_cannot_scale_in_scales_out_once():
+    assert drawn(["out", "pod"], 20, 1).count("out") == 1
+
+
+def test_a_package_goes_only_through_what_it_declares():
+    assert soaks.transitions({}, {}, has_nodes=False) == ["restart", "suspend", "backup", "restore", "pod", "all"]
+    tls = {"tls": {"enabled": True, "hosts": []}}
+    assert soaks.transitions({**EVERYTHING, "procedures": [SWITCH]}, tls, has_nodes=True) == ALL
+
+
+def seed_for(*steps):
+    """Return a seed whose soak begins with these steps, of a package that declares EVERYTHING."""
+    possible = soaks.transitions(EVERYTHING, {}, has_nodes=True)
+    return next(seed for seed in range(10_000) if drawn(possible, len(steps), seed) == list(steps))
+
+
+@pytest.mark.ci
+@pytest.mark.django_db(transaction=True)
+class TestRun:
+    def test_a_sound_package_passes_each_step_twice_and_nothing_is_published(self, world, storage):
+        publish(world, "0.9.0", **EVERYTHING, procedures=[SWITCH])
+        publish(world, **EVERYTHING, procedures=[SWITCH])
+        parent, published = run_suite(world, soak=24, seed=0, lose_node=True, publish=False)
+        (soak,) = parent.result["soak"]
+        assert (parent.state, {step["outcome"] for step in soak["steps"]}) == ("succeeded", {"passed"}), parent.result[
+            "report"
+        ]
+        assert (soak["seed"], published, PackageVerification.objects.count()) == (0, {}, 0)
+        steps, kinds = (
+            Counter(step["name"] for step in soak["steps"]),
+            Counter(parent.children.values_list("kind", flat=True)),
+        )
+        assert [kinds[kind] for kind in ("rotate", "procedure", "restart", "resume")] == [
+            steps[name] for name in ("rotate", "switch", "restart", "suspend")
+        ]
+        assert (kinds["install"], kinds["back_up"], kinds["change"]) == (
+            1 + steps["restore"],
+            steps["backup"] + steps["restore"],
+            1,
+        )
+        assert steps["restore"] >= 2 and {"drain", "uncordon", "off"} <= set(world.cell.turned)
+
+    @pytest.mark.parametrize(
+        ("flaw", "steps", "code"),
+        [
+            ("password-returns", ("rotate", "restart"), "not_rotated"),
+            ("empty-export", ("backup", "restore"), "writes_lost"),
+            ("sleepless", ("suspend",), "other_verdict"),
+            ("blocks-drains", ("drain",), "not_drained"),
+        ],
+    )
+    def test_a_flaw_fails_its_step_and_the_error_says_how_to_repeat_it(self, world, storage, flaw, steps, code):
+        def slowly(world, parent):
+            follow_requests(world, parent)
+            let_pass(parent, 600 * ("drain" in world.cell.turned))
+
+        publish(world, **EVERYTHING)
+        world.cell.flaws = {flaw}
+        parent, _ = run_suite(world, slowly, soak=5, seed=(seed := seed_for(*steps)), lose_node=True, publish=False)
+        titles = ", ".join(soaks.TITLES[name].lower() for name in steps)
+        assert parent.error["detail"].endswith(f"[conformance.{code}] Seed {seed}, steps: {titles}."), parent.result[
+            "report"
+        ]
+        assert not any(node["spec"]["unschedulable"] for node in world.cell.of("Node"))
+
+    def test_what_is_left_of_the_soak_fails_it(self, world):
+        def litter(world, parent):
+            if parent.steps[0]["state"] == "done":
+                meta = {"name": "litter", "namespace": "anywhere-verify"}
+                world.cell.put({"apiVersion": "v1", "kind": "Secret", "metadata": meta})
+
+        publish(world, **EVERYTHING)
+        parent, _ = run_suite(world, litter, soak=1, seed=seed_for("suspend"), lose_node=True, publish=False)
+        assert "Objects are left over. Secret litter. [conformance.left_over]" in parent.error["detail"]
+
+    def test_a_soak_without_a_seed_tells_the_one_that_it_got(self, world):
+        publish(world)
+        operation = Operation.objects.get(pk=request(world, soak=3).json()["id"])
+        assert operation.summary == f"Soak with seed {operation.input['seed']}: Store"
+
+    @pytest.mark.parametrize(
+        ("body", "field"),
+        [
+            ({"soak": 0}, "soak"),
+            ({"soak": 101}, "soak"),
+            ({"soak": 1, "conformance": False}, "soak"),
+            ({"seed": 1}, "seed"),
+            ({"soak": 1, "publish": True}, "publish"),
+        ],
+    )
+    def test_an_option_without_effect_is_refused(self, world, body, field):
+        assert request(world, **body).json()["fields"].keys() == {field}
