@@ -481,3 +481,18 @@ test('the release of another portal is taken over', async () => {
   await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Take over' }))
   await waitFor(() => expect(calls[0]?.body).toEqual({ name: 'shop', namespace: 'web', take_over: true }))
 })
+
+test('a soak is requested with its seed, and publishes nothing', async () => {
+  answer('get', 'clusters/c1/', cluster)
+  answer('get', 'organizations/tern/services/', listOf([]))
+  const calls = answer('post', 'clusters/c1/verify/', problem('x', 'Not now', ''), 409)
+  const { user } = renderAt('/o/tern/clusters/c1')
+  await user.click(await screen.findByRole('button', { name: 'Verify…' }))
+  const dialog = within(await screen.findByRole('dialog'))
+  await user.click(dialog.getByLabelText(/Run the conformance suite/))
+  await user.click(dialog.getByLabelText(/Publish the result/))
+  await user.type(dialog.getByLabelText('Soak steps'), '25')
+  await user.type(dialog.getByLabelText('Seed'), '0')
+  await user.click(dialog.getByRole('button', { name: 'Verify' }))
+  await waitFor(() => expect(calls[0]?.body).toMatchObject({ conformance: true, soak: 25, seed: 0, publish: false }))
+})
