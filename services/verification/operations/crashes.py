@@ -21,7 +21,7 @@ from services.verification.operations.ledger_job import ASK_SECONDS
 
 SCRIPT = files("services.verification.rules").joinpath("crash.sh").read_text()
 END_SECONDS = 60
-Container = dict[str, Any]  # pod, uid, name, restarts, is_server, is_limited
+Container = dict[str, Any]  # pod, uid, name, restarts, is_server, is_first
 
 
 def _statuses(pod: Object) -> list[Any]:
@@ -44,13 +44,16 @@ class Crash:
         progress = self.check.progress
         containers: list[Container] = progress.get("containers")
         progress.once("killed", lambda: self._kill(containers))
-        awaited = [one for one in containers if one["is_server"] or one["is_limited"]]
+        awaited = [one for one in containers if one["is_server"] or one["is_first"]]
         progress.until("ended", lambda: all(map(self._end_of, awaited)), END_SECONDS, "Waiting for the crash")
         ends = progress.once("ends", lambda: [self._end_of(one) for one in awaited])
         alive = [one for one, end in zip(awaited, ends, strict=True) if not end]
         self.check.delete([(one["pod"], one["uid"], "") for one in alive])  # or they would end in a later check
         if server := next((one for one in alive if one["is_server"]), None):
             return errors.not_killed(server["name"], "It went on running.")
+        for one, end in zip(awaited, ends, strict=True):
+            if one["is_server"] and one["is_first"] and end.get("exitCode") == 0:
+                return errors.not_killed(one["name"], "It has stopped in good order.")
         codes = [
             str(end.get("exitCode", "unknown")) for one, end in zip(awaited, ends, strict=True) if one["is_server"]
         ]
@@ -75,7 +78,7 @@ class Crash:
                 one = {"pod": name, "uid": uid, "name": container, "restarts": status.get("restartCount", 0)}
                 result = self._run(one, "check")
                 if result and not result.exit_code:
-                    containers.append(one | {"is_server": container == server, "is_limited": result.answer == "first"})
+                    containers.append(one | {"is_server": container == server, "is_first": result.answer == "first"})
                 elif container == server:
                     return errors.not_killed(server, result.error_lines[-1] if result else "Its image has no sh.")
         check.progress.save("seconds", check.progress.run.clock.now() - began)

@@ -2,7 +2,8 @@
 # crash.sh check|kill SECONDS. Runs in a container, and after SECONDS ends all its processes with SIGKILL.
 #
 # Process 1 ignores a SIGKILL from its own container, but not the kernel's. It gets that as soon as it uses the CPU
-# with a limit of no CPU time. A shell or an init needs none: the server is its child.
+# with a limit of no CPU time. A shell or an init needs none: the server is its child. Without prlimit, as on Alpine,
+# it gets SIGABRT, on which Go's runtime exits at once. A process 1 without a handler ignores that.
 first=$(readlink /proc/1/exe 2>/dev/null || cat /proc/1/comm)
 case ${first##*/} in
 sh | ash | dash | bash | busybox | coreutils | sleep | pause | tini* | *-init | catatonit) target=children ;;
@@ -10,17 +11,11 @@ sh | ash | dash | bash | busybox | coreutils | sleep | pause | tini* | *-init | 
 esac
 
 case $1 in
-check)
-  if [ $target = first ] && ! prlimit --pid 1 --cpu >/dev/null 2>&1; then
-    echo "Its process 1 is the server, which only prlimit can kill. The image lacks that, or may not use it." >&2
-    exit 1
-  fi
-  echo $target
-  ;;
+check) echo $target ;;
 kill)
   (
     sleep "$2"
-    [ $target = children ] || prlimit --pid 1 --cpu=0:0
+    [ $target = children ] || prlimit --pid 1 --cpu=0:0 || kill -ABRT 1
     kill -9 -1
   ) </dev/null >/dev/null 2>&1 &
   ;;

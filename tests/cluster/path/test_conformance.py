@@ -14,7 +14,6 @@ from __future__ import annotations
 import base64
 import json
 import os
-import re
 import secrets
 import shutil
 import subprocess
@@ -154,7 +153,6 @@ def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, disks, power, ind
     assert ended["state"] == "succeeded", ended["error"]
     assert [checks[name]["outcome"] for name in ALWAYS_CHECKED] == ["passed"] * len(ALWAYS_CHECKED)
     assert checks["full"]["detail"] == (volumes.SHARED if IS_KIND else "")
-    assert re.findall(r"exit codes of the servers: (.*)", ended["result"]["report"])[0] == "137"
     assert checks["upgrade"]["detail"] == ("" if has_previous else errors.NO_PREVIOUS)
     assert checks["grow"]["detail"] == (errors.GROWTH_REFUSED if engine == "nats" else "")
     shown = aw.json("catalog", "show", engine)["conformance"]

@@ -131,13 +131,11 @@ class LedgerCell(JobCell):
         return [name_of(node) for node in self.of("Node") if node["status"]["conditions"][0]["status"] == "False"]
 
     def _crash(self, namespace, pod, verb):
-        if "no-prlimit" in self.flaws:
-            return SimulatedResult(1, output=[(STDERR, "No prlimit.\n")])
         if verb == "kill" and "immortal" not in self.flaws:
             (status,) = self.objects["v1", "Pod", namespace, pod]["status"]["containerStatuses"]
             status |= {
                 "restartCount": status.get("restartCount", 0) + 1,
-                "lastState": {"terminated": {"exitCode": 137}},
+                "lastState": {"terminated": {"exitCode": 0 if "graceful" in self.flaws else 137}},
             }
             self._was_killed(*pod.rsplit("-", 1))
         return SimulatedResult(output=[(STDOUT, "first\n")])
