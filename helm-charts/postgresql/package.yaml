@@ -209,7 +209,7 @@ carry:
     - {name: unlogged, lostBy: [restore, promotion], blocks: [move], text: Unlogged tables are empty afterwards.}
     - name: unlogged
       lostBy: [switchover]
-      text: Unlogged tables are empty once a replica takes over. To keep their rows, run ALTER TABLE … SET LOGGED first.
+      text: Unlogged tables are empty once a replica takes over, or one server becomes several. To keep their rows, run ALTER TABLE … SET LOGGED first.
     - {name: slot, lostBy: [restore, promotion, upgrade], blocks: [move], text: Logical replication slots are not copied.}
     - name: setting
       lostBy: [restore, promotion]

@@ -22,9 +22,9 @@ SQL
 }
 
 of_database() {
-  # Server 0 converts its own data, and a replica has no rows of unlogged tables.
-  [ "${HOSTNAME##*-}" = 0 ] || ask "$1" <<'SQL'
-SELECT format('The unlogged table %s in the database %I would be emptied, because server 0 takes over. Make it logged, or TRUNCATE it.',
+  # Patroni starts even the primary as a replica first, which empties unlogged tables. So only a single server keeps their rows.
+  [ -z "${SCOPE:-}" ] || ask "$1" <<'SQL'
+SELECT format('The unlogged table %s in the database %I would be emptied, because the service has several servers. Make it logged, or TRUNCATE it.',
     oid::regclass, current_database())
   FROM pg_class WHERE relpersistence = 'u' AND relkind = 'r' AND pg_relation_size(oid) > 0;
 SQL

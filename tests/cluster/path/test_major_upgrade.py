@@ -99,6 +99,9 @@ def test_a_blocked_check_a_failed_conversion_the_upgrade_and_the_way_back(databa
     eventually(lambda: primary(release) == f"{release.name}-0", "server 0 is the primary")
     assert database.state() == ({"17"}, kept)
     rows(release, f"DROP TABLE sessions; {UNLOGGED}")
+    [unlogged] = database.upgrade("--check", code=4)["blockers"]
+    assert "public.sessions" in unlogged
+    rows(release, "ALTER TABLE sessions SET LOGGED")
 
     ledger, began = Ledger(write=Writer(release)), time.monotonic()
     with ledger.running():
@@ -148,6 +151,9 @@ def test_backups_go_on_after_the_upgrade_and_after_the_way_back(database: Databa
 
     first_backup(aw, name)
     _, kept = database.state()
+    rows(database.release, UNLOGGED)
+    assert "app.public.sessions" in str(aw.json("services", "change", name, "--set", "replicas=2", "--dry-run"))
     assert (drilled_after(), database.state()) == ("200 000 rows", ({"18"}, kept))
+    assert rows(database.release, "SELECT count(*) FROM sessions") == [(1000,)]
     rows(database.release, "DELETE FROM words")
     assert (drilled_after("--rollback"), database.state()) == ("200 000 rows", ({"17"}, kept))

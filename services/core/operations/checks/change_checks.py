@@ -42,7 +42,7 @@ def _of_switchover(
     if "switchover" not in definition.get("carry", {}):
         return []
     present = effective_values.last_working_values(service)
-    if not carry.can_switch_over(definition, present):
+    if not any(carry.can_switch_over(definition, values) for values in (present, wanted.merged)):
         return []
     if not carry.moves_leader(definition, present, wanted.merged):
         applied = applied_objects(gateways, service.name, service.namespace) if before is None else before

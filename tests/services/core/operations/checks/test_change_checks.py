@@ -90,6 +90,12 @@ def test_a_change_that_may_switch_over_names_what_is_lost(world, replicated, val
     assert "sessions" in warnings(world.change(replicated, values={"replicas": 3, **values}))
 
 
+def test_a_change_that_restarts_one_server_as_one_of_several_names_what_is_lost(world, replicated):
+    finish(world.change(replicated, values={"replicas": 1}))
+    [detail] = losses(world, replicated, image="store:1.1")
+    assert "sessions" in detail
+
+
 def test_a_restart_names_what_a_switchover_loses(world, replicated):
     assert "sessions" in warnings(service_requests.request_restart(replicated, world.owner))
 
