@@ -103,6 +103,18 @@ def test_the_second_login_is_the_user_with_its_settings_and_the_first_one_ends(d
         declare.connect("app")
 
 
+def test_a_login_that_acts_as_another_role_has_a_way_to_its_queries_and_its_defaults(declare):
+    lines = MAIN + "login app_b app first\n"
+    declare(lines)
+    own = "SELECT left(query, 6) FROM pg_stat_activity WHERE pid = pg_backend_pid()"
+    assert declare.sql("app_b", "SET ROLE NONE", own) == [("SELECT",)]
+    setting = "ALTER ROLE CURRENT_USER SET statement_timeout = '5min'"
+    declare.sql("app_b", setting, "SET ROLE NONE", setting)
+    assert declare.sql("app_b", "SHOW statement_timeout") == [("5min",)]
+    declare(lines)
+    assert [declare.sql(login, "SHOW statement_timeout") for login in ("app", "app_b")] == [[("5min",)]] * 2
+
+
 @pytest.mark.parametrize(("slot", "open_login", "closed_login"), [("a", "app", "app_b"), ("b", "app_b", "app")])
 def test_the_chart_declares_a_former_login_as_closed(declare, packed, write_values, slot, open_login, closed_login):
     values = {"logins": {"app": {"slot": slot}}, "auth": {"loginPasswords": '{"app.a": "first", "app.b": "first"}'}}

@@ -1,7 +1,8 @@
 """Makes the ring match /auth/declarations. It drops users, and never a keyspace. It may be interrupted and repeated.
 
 A user is a role, and also its own first login. Its second login is a member of it, so what people have granted to the
-user outlasts a rotation. Its access is its membership in the role anywhere.ACCESS.KEYSPACE.
+user outlasts a rotation. What the second login has of its own moves to the user when the first one opens again.
+A user's access is its membership in the role anywhere.ACCESS.KEYSPACE.
 """
 
 from __future__ import annotations
@@ -131,11 +132,14 @@ class RoleReconciler:
         # The owners of the main keyspace, such as bound apps, also have what people have granted to the main user.
         self._grant("owner", main.keyspace, main.name)
         self._join(f"anywhere.owner.{main.keyspace}", main.name)
+        has_other_owners = any((user.access, user.keyspace) == ("owner", main.keyspace) for user in users[1:])
         for user in users:
             self._register(user.name)
             if user is not main:
                 self._set_access(user)
-            self._share_permissions(user)
+            if user.name in user.passwords and user.logins[1] in self.registered:
+                self._move_permissions(user)
+                self._move_roles(user, is_inherited=user is main and has_other_owners)
             self._set_logins(user)
 
     def _permissions(self, role: str) -> dict[str, list[str]]:
@@ -177,13 +181,14 @@ class RoleReconciler:
         for login in self.registered.intersection(user.logins):
             for resource in self._permissions(login):
                 if resource.split("/")[:2] == ["data", keyspace]:
-                    where = f"role = {literal(login)} AND resource = {literal(resource)}"
-                    self.execute(f"DELETE FROM system_auth.role_permissions WHERE {where}")
+                    self._revoke_all(login, resource)
 
-    def _share_permissions(self, user: DeclaredUser) -> None:
-        """Grant a user the permissions of its second login, such as those on keyspaces that the login created."""
-        if user.logins[1] not in self.registered:
-            return
+    def _revoke_all(self, role: str, resource: str) -> None:
+        where = f"role = {literal(role)} AND resource = {literal(resource)}"
+        self.execute(f"DELETE FROM system_auth.role_permissions WHERE {where}")
+
+    def _move_permissions(self, user: DeclaredUser) -> None:
+        """Move the second login's permissions to its user. A copy would bring back what is later revoked there."""
         own, role = self._permissions(user.name), literal(user.name)
         for resource, permissions in self._permissions(user.logins[1]).items():
             if missing := ", ".join(literal(name) for name in permissions if name not in own.get(resource, ())):
@@ -195,6 +200,19 @@ class RoleReconciler:
                     f"UPDATE system_auth.role_permissions SET permissions = permissions + {{{missing}}} "
                     f"WHERE role = {role} AND resource = {literal(resource)}"
                 )
+            self._revoke_all(user.logins[1], resource)
+
+    def _move_roles(self, user: DeclaredUser, *, is_inherited: bool) -> None:
+        """Move the second login's roles to its user. One that other users would inherit ends with the login."""
+        second = user.logins[1]
+        for group in set(self.roles.get(second, {}).get("member_of") or ()) - {user.name}:
+            if not (is_inherited or group.startswith("anywhere.")):
+                self._join(user.name, group)
+            elif second in user.passwords:
+                continue
+            else:
+                print(f"Warning: The role {group} ends with the login {second}.", file=sys.stderr)
+            self.execute(f"REVOKE {literal(group)} FROM {literal(second)}")
 
     def _set_logins(self, user: DeclaredUser) -> None:
         for login, password in user.passwords.items():

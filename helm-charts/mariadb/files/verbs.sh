@@ -47,11 +47,51 @@ probe() {
   exit 1
 }
 
+# pass_on FROM TO: prints SQL that gives one login the privileges, roles, limits and TLS requirements of another, and no others.
+# A grant outlasts its table or column, but cannot be made again. Views may still run as TO, so nothing is revoked without need.
+pass_on() {
+  local roles
+  roles=$(sql -e "SELECT role FROM mysql.roles_mapping WHERE user = '$1' AND host = '%'
+    AND role NOT IN (SELECT BINARY role_name FROM information_schema.applicable_roles WHERE is_grantable = 'YES')")
+  [ -z "$roles" ] || stop "admin cannot give $2 these roles of $1: ${roles//$'\n'/, }. As their creator, grant them to admin WITH ADMIN OPTION."
+  { echo "SET sql_mode = ''; SET @login = '$1', @source = \"'$1'@'%'\", @target = \"'$2'@'%'\";"; cat <<'SQL'; } | sql --raw
+WITH held(grantee, privilege, col, kind, db, object, is_grantable, is_stale) AS (
+  SELECT grantee, privilege_type, NULL, '', NULL, NULL, is_grantable, FALSE FROM information_schema.user_privileges
+  UNION ALL SELECT grantee, privilege_type, NULL, '', table_schema, NULL, is_grantable, FALSE FROM information_schema.schema_privileges
+  UNION ALL SELECT grantee, privilege_type, NULL, '', table_schema, table_name, is_grantable,
+    (BINARY table_schema, BINARY table_name) NOT IN (SELECT table_schema, table_name FROM information_schema.tables)
+    FROM information_schema.table_privileges
+  UNION ALL SELECT grantee, privilege_type, column_name, '', table_schema, table_name, is_grantable,
+    (BINARY table_schema, BINARY table_name, column_name) NOT IN (SELECT table_schema, table_name, column_name FROM information_schema.columns)
+    FROM information_schema.column_privileges
+  UNION ALL SELECT CONCAT(QUOTE(user), '@', QUOTE(host)), REPLACE(proc_priv, 'Grant', 'Grant Option'), NULL, routine_type, db, routine_name, 'NO',
+    (db, routine_name) NOT IN (SELECT db, name FROM mysql.proc WHERE type = routine_type) FROM mysql.procs_priv
+), grants(grantee, text, is_stale) AS (
+  SELECT BINARY grantee, BINARY CONCAT('GRANT ', privilege, IFNULL(CONCAT(' (`', REPLACE(col, '`', '``'), '`)'), ''), ' ON ', kind, ' ',
+    IFNULL(CONCAT('`', REPLACE(db, '`', '``'), '`'), '*'), '.', IFNULL(CONCAT('`', REPLACE(object, '`', '``'), '`'), '*'),
+    ' TO ', @target, IF(is_grantable = 'YES', ' WITH GRANT OPTION;', ';')), is_stale FROM held
+  UNION ALL SELECT CONCAT(QUOTE(user), '@', QUOTE(host)),
+    CONCAT('GRANT `', REPLACE(role, '`', '``'), '` TO ', @target, IF(admin_option = 'Y', ' WITH ADMIN OPTION;', ';')), FALSE FROM mysql.roles_mapping
+), wanted AS (SELECT text FROM grants WHERE grantee = @source AND NOT is_stale)
+SELECT text FROM (
+  SELECT 1 AS step, CONCAT('REVOKE ALL, GRANT OPTION FROM ', @target, ';') AS text FROM grants WHERE grantee = @target AND text NOT IN (SELECT text FROM wanted)
+  UNION SELECT 2, text FROM wanted
+) AS steps ORDER BY step;
+SELECT CONCAT('SET DEFAULT ROLE ', IFNULL((SELECT CONCAT('`', REPLACE(role, '`', '``'), '`') FROM mysql.roles_mapping
+    WHERE user = @login AND host = '%' AND role = BINARY default_role), 'NONE'), ' FOR ', @target, '; ALTER USER ', @target, ' REQUIRE ',
+  CASE ssl_type WHEN '' THEN 'NONE' WHEN 'ANY' THEN 'SSL' WHEN 'X509' THEN 'X509' ELSE CONCAT_WS(' ', CONCAT('CIPHER ', NULLIF(QUOTE(ssl_cipher), QUOTE(''))),
+    CONCAT('ISSUER ', NULLIF(QUOTE(x509_issuer), QUOTE(''))), CONCAT('SUBJECT ', NULLIF(QUOTE(x509_subject), QUOTE('')))) END,
+  ' WITH MAX_QUERIES_PER_HOUR ', max_questions, ' MAX_UPDATES_PER_HOUR ', max_updates, ' MAX_CONNECTIONS_PER_HOUR ', max_connections,
+  ' MAX_USER_CONNECTIONS ', max_user_connections, ' MAX_STATEMENT_TIME ', max_statement_time, ';') FROM mysql.user WHERE user = @login AND host = '%';
+SQL
+}
+
 # Prints SQL. Privileges are touched only when they change, so that open sessions lose none for a moment.
+# anywhere.logins has the declared rights of each open login. One that opens takes over from its user's other login, if that has the same.
 declarations() {
-  local kind name password access database privileges listed=" " known
+  local kind name password user other access database privileges listed=" " known
   known=$(sql -e "SELECT login, rights FROM anywhere.logins")
-  while read -r kind name password _ access database; do
+  while read -r kind name password user access database; do
     [ "$kind" = login ] || { echo "CREATE DATABASE IF NOT EXISTS \`$name\`;"; continue; }
     listed+="$name " password=${password//\\/\\\\} password=${password//\'/\\\'}
     echo "INSERT IGNORE INTO anywhere.logins VALUES ('$name', ''); CREATE USER IF NOT EXISTS '$name' ACCOUNT LOCK;"
@@ -61,14 +101,19 @@ declarations() {
         write) privileges="SELECT, SHOW VIEW, INSERT, UPDATE, DELETE, EXECUTE, LOCK TABLES, CREATE TEMPORARY TABLES" ;;
         owner) privileges=ALL ;;
       esac
-      # An underscore would match any character. An open session would keep its former privileges.
-      echo "REVOKE ALL, GRANT OPTION FROM '$name'; GRANT $privileges ON \`${database//_/\\_}\`.* TO '$name'; KILL USER '$name';"
-      echo "UPDATE anywhere.logins SET rights = '$access $database' WHERE login = '$name';"
+      other=$user
+      [ "$name" != "$user" ] || other=${user}_b
+      if grep -qxF "$other"$'\t'"$access $database" <<<"$known"; then pass_on "$other" "$name"
+      # An underscore would match any character.
+      else echo "REVOKE ALL, GRANT OPTION FROM '$name'; GRANT $privileges ON \`${database//_/\\_}\`.* TO '$name';"; fi
+      # An open session would keep its former privileges.
+      echo "KILL USER '$name'; UPDATE anywhere.logins SET rights = '$access $database' WHERE login = '$name';"
     fi
     echo "ALTER USER '$name' IDENTIFIED BY '$password' ACCOUNT UNLOCK;"
   done </auth/declarations
   while read -r name _; do
     [[ $name && $listed != *" $name "* ]] || continue
+    echo "UPDATE anywhere.logins SET rights = '' WHERE login = '$name';"
     # Views, triggers and routines run as the account that created them, so such an account stays, locked.
     if [ "$(sql -e "SELECT '$name@%' IN ($definers)")" = 1 ]; then echo "ALTER USER IF EXISTS '$name' ACCOUNT LOCK; KILL USER '$name';"
     else echo "DROP USER IF EXISTS '$name'; KILL USER '$name'; DELETE FROM anywhere.logins WHERE login = '$name';"; fi
@@ -79,7 +124,7 @@ declare_all() {
   local statements
   wait_for_writer
   statements=$(declarations)
-  sql <<<"$statements"
+  sql --binary-mode <<<"$statements"
 }
 
 # All databases as of one moment, after the accounts that their views, triggers and routines run as. A restore creates those locked.

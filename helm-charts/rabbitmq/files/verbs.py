@@ -14,6 +14,7 @@ import struct
 import sys
 import time
 import urllib.error
+import urllib.parse
 import urllib.request
 import uuid
 from collections.abc import Iterator
@@ -23,6 +24,7 @@ from typing import Any
 PROBE, LEDGER = "anywhere.probe", "anywhere.ledger"
 TLS_PORT = 5671
 DECLARED = "anywhere"  # the tag of the users that `declare` owns
+RECORD = "anywhere.login."  # before a login's name: a user that cannot sign in, whose tag is the login's declared level
 # For each level: its tags, and what it may configure, write and read.
 ACCESS = {
     "read": (["management"], "", "", ".*"),
@@ -188,9 +190,28 @@ def api(method: str, path: str, body: object = None) -> Any:
         raise BrokerRefused(f"{method} {path}: {error.code} {error.read(500).decode(errors='replace')}") from None
 
 
-def declare() -> None:
-    """Make the users match the declarations. Those that somebody has created by hand stay."""
-    # No client signs in before all servers have joined, so that the first queues get all their copies.
+def pass_on(source: dict[str, Any], login: str) -> None:
+    """Give a new login the limits and the permissions of its user's other login."""
+    for limit, value in source["limits"].items():
+        api("PUT", f"user-limits/{login}/{limit}", {"value": value})
+    for kind in ("topic-permissions", "permissions"):
+        for entry in api("GET", f"users/{source['name']}/{kind}"):
+            api("PUT", f"{kind}/{urllib.parse.quote(entry['vhost'], safe='')}/{login}", entry | {"user": login})
+
+
+def declared_levels(users: dict[str, Any]) -> dict[str, str]:
+    """Return the level that each login was last given. Its own tags cannot tell, since people replace them."""
+    records = {name.removeprefix(RECORD): user for name, user in users.items() if name.startswith(RECORD)}
+    return {login: tag for login, user in records.items() for tag in user["tags"] if tag in ACCESS and login in users}
+
+
+def owned(users: dict[str, Any]) -> set[str]:
+    """Return the names of the users that `declare` has made."""
+    return {*declared_levels(users), *(name for name, user in users.items() if DECLARED in user["tags"])}
+
+
+def wait_for_servers() -> None:
+    """Return once all servers have joined. No client signs in before, so that the first queues get all their copies."""
     for attempt in itertools.count():
         try:
             if (joined := len(api("GET", "nodes?columns=name"))) >= int(os.environ["REPLICAS"]):
@@ -200,22 +221,42 @@ def declare() -> None:
             if attempt > 600:
                 raise
             time.sleep(1)
+
+
+def declare() -> None:
+    """Make the users match the declarations. Those that somebody has created by hand stay.
+
+    A login keeps what was changed by hand, and passes it on at a rotation. Another level resets the tags and `/`.
+    """
+    wait_for_servers()
     lines = [line.split() for line in Path("/auth/declarations").read_text().splitlines()]
-    logins = {words[1]: (words[2], words[4]) for words in lines if words[0] == "login"}
-    for login, (password, access) in logins.items():
+    logins = {words[1]: words[2:5] for words in lines if words[0] == "login"}
+    users = {user["name"]: user for user in api("GET", "users")}
+    levels = declared_levels(users)
+    for login, (password, user, access) in logins.items():
+        source = next((name for name in (login, user, f"{user}_b") if name in levels), login)
         tags, *patterns = ACCESS[access]
+        if is_unchanged := levels.get(source) == access:
+            tags = [tag for tag in users[source]["tags"] if tag != DECLARED]
+        if source != login and login in users:  # left by an interrupted attempt
+            api("DELETE", f"users/{login}")
         api("PUT", f"users/{login}", {"password": password, "tags": [*tags, DECLARED]})
-        api("PUT", f"permissions/%2F/{login}", dict(zip(("configure", "write", "read"), patterns, strict=True)))
-    for user in api("GET", "users"):
-        if DECLARED in user["tags"] and user["name"] not in logins:
-            api("DELETE", f"users/{user['name']}")
+        if source != login:
+            pass_on(users[source], login)
+        if not is_unchanged:
+            api("PUT", f"permissions/%2F/{login}", dict(zip(("configure", "write", "read"), patterns, strict=True)))
+    for login, (_, _, access) in logins.items():
+        api("PUT", f"users/{RECORD}{login}", {"password_hash": "", "tags": [access, DECLARED]})
+    for name in sorted(owned(users), key=lambda name: name.startswith(RECORD)):
+        if name.removeprefix(RECORD) not in logins:
+            api("DELETE", f"users/{name}")
     print(f"Logins: {', '.join(logins)}.")
 
 
 def definitions() -> dict[str, Any]:
     """Return the definitions without what each service has of its own: its name, the chart's users and the probe."""
     found = api("GET", "definitions")
-    own = {"admin", *(user["name"] for user in found["users"] if DECLARED in user["tags"])}
+    own = {"admin", *owned({user["name"]: user for user in found["users"]})}
     for kind, key, names in (
         ("users", "name", own),
         ("queues", "name", {PROBE}),

@@ -134,6 +134,31 @@ def test_a_rotation_keeps_what_people_have_granted_and_ends_the_former_passwords
         assert rights(main, "own.notes") == {"SELECT", "DELETE", "ALTER"}
 
 
+def test_what_the_second_login_was_granted_outlasts_it_and_stays_revoked(rows: Release) -> None:
+    def rotate(**entry: str) -> None:
+        users = [{"name": "clerk", "access": "read"}, {"name": "boss", "access": "owner"}]
+        rows.bring_up({**NAMED, "users": users, "logins": {"clerk": entry, USER: entry}})
+
+    def allowed(user: str) -> set[str]:
+        with as_user(rows, user) as session:
+            return rights(session, '"table".bills')
+
+    rotate(slot="b")
+    with as_admin(rows) as admin:
+        admin.execute("CREATE ROLE editor")
+        admin.execute('GRANT MODIFY ON KEYSPACE "table" TO editor')
+        admin.execute('GRANT ALTER ON KEYSPACE "table" TO clerk_b')
+        for login in ("clerk_b", f"{USER}_b"):
+            admin.execute(f"GRANT editor TO {login}")
+        rotate(slot="a")
+        assert (allowed("clerk"), allowed("boss")) == ({"DELETE", "ALTER"}, {"SELECT"})
+        admin.execute("REVOKE editor FROM clerk")
+        admin.execute('REVOKE ALTER ON KEYSPACE "table" FROM clerk')
+    rotate(slot="b")
+    assert allowed("clerk") == set()
+    rows.bring_up(NAMED)
+
+
 def test_a_node_reports_up_and_normal(rows: Release) -> None:
     assert rows.execute("rows-0", "bash", "/settings/ring.sh", "role") == "UN\n"
 

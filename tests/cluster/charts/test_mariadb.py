@@ -16,6 +16,21 @@ pytestmark = [
 ]
 VALUES = {**LESS["mariadb"], **ASSIGNED, "tls": {"enabled": True}, "users": [{"name": "reader", "access": "read"}]}
 VERBS = "bash /settings/verbs.sh"
+# The view keeps the account of the first login while that is closed.
+BY_HAND = """CREATE DATABASE crm; USE crm; CREATE DEFINER = clerk VIEW own AS SELECT 1;
+CREATE TABLE people (name TEXT, pay TEXT); INSERT INTO people VALUES ('name', 'pay');
+CREATE TABLE notes (note TEXT); INSERT INTO notes VALUES ('note'); CREATE FUNCTION rate() RETURNS TEXT RETURN 'rate';
+GRANT SELECT (name) ON people TO clerk; GRANT EXECUTE ON FUNCTION rate TO clerk;
+CREATE ROLE auditor; GRANT SELECT ON notes TO auditor; GRANT auditor TO clerk; SET DEFAULT ROLE auditor FOR clerk;
+CREATE TABLE gone (id INT); GRANT SELECT ON gone TO clerk; DROP TABLE gone;
+GRANT PROCESS ON *.* TO clerk WITH MAX_USER_CONNECTIONS 9"""
+ATTEMPTS = (
+    "DELETE FROM app.orders WHERE id = 0; SELECT 'write'",
+    "SELECT name FROM crm.people",
+    "SELECT pay FROM crm.people",
+    "SELECT note FROM crm.notes",
+    "SELECT crm.rate()",
+)
 
 
 @pytest.fixture(scope="module")
@@ -62,10 +77,47 @@ def test_a_view_works_after_the_login_that_created_it_is_closed(shop: Release) -
 
 
 def test_one_server_grows_to_three_of_which_an_emptied_first_one_only_joins(shop: Release) -> None:
-    shop.bring_up({**VALUES, "replicas": 3})
+    VALUES.update(replicas=3)
+    shop.bring_up(VALUES)
     assert sorted(shop.told("server").values()) == ["primary", "replica", "replica"]
     shop.api.delete_namespaced_persistent_volume_claim("data-shop-0", shop.namespace)
     shop.kill_all()
     assert "Decision: start" not in shop.log(0, "mariadb")
     assert shell(shop, "mariadb -S /tmp/mariadb.sock -u root -Ne 'SELECT * FROM app.total'") == "2\n"
     assert_runs_with_assigned_ids(shop)
+
+
+def test_rotations_keep_what_was_granted_and_revoked_by_hand_and_a_new_user_gets_none_of_it(shop: Release) -> None:
+    def admin(statements: str) -> str:
+        return shell(shop, 'MYSQL_PWD=$(</auth/admin-password) mariadb -h "$HOST" -u admin -Ne "$0"', statements)
+
+    def declare(access: str, **entry: str) -> None:
+        users = [*VALUES["users"], {"name": "clerk", "access": access}]
+        shop.bring_up({**VALUES, "users": users, "logins": {**VALUES["logins"], "clerk": entry}})
+
+    def allowed(user: str = "clerk") -> set[str]:
+        binding = shop.secret(f"binding-{user}")
+        script = 'for query in "${@:2}"; do MYSQL_PWD=$1 mariadb -h "$HOST" -u "$0" -Ne "$query" 2>/dev/null; done; :'
+        return set(shell(shop, script, binding["username"], binding["password"], *ATTEMPTS).split())
+
+    declare("write")
+    admin(BY_HAND)
+    declare("write", slot="a", other="opening")
+    declare("write", slot="b")
+    assert (allowed(), allowed("reader")) == ({"write", "name", "note", "rate"}, set())
+    show = ("mariadb", "-S", "/tmp/mariadb.sock", "-u", "root", "-Ne", "SHOW GRANTS FOR clerk_b")
+    for pod in shop.pods():
+        grants = shop.execute(pod.metadata.name, *show, container="mariadb")
+        assert "MAX_USER_CONNECTIONS 9" in grants and "SET DEFAULT ROLE `auditor`" in grants
+
+    admin("REVOKE auditor FROM clerk_b; REVOKE SELECT (name) ON crm.people FROM clerk_b")
+    admin("GRANT SELECT (pay) ON crm.people TO clerk_b")
+    declare("write", slot="b", other="opening")
+    declare("write", slot="a")
+    assert allowed() == {"write", "pay", "rate"}
+
+    shop.bring_up(VALUES)
+    declare("write")
+    assert allowed() == {"write"}
+    declare("read", slot="b", other="closing")
+    assert allowed() == set()

@@ -1,9 +1,12 @@
-"""RabbitMQ's export and import, compared with what rabbitmqctl lists."""
+"""RabbitMQ's export, import and rotation, compared with what the server lists."""
 
 import json
+from collections.abc import Callable
 
+import httpx2 as httpx
 import pytest
 
+from tests.cluster.charts.release import Release
 from tests.cluster.charts.sizes import LESS
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("engines"), pytest.mark.images("rabbitmq")]
@@ -11,10 +14,14 @@ VERBS = "python3 /settings/verbs.py"
 DURABLE = {"vhost": "/", "durable": True, "auto_delete": False, "arguments": {}}
 
 
-def test_an_export_counts_what_lasts_and_an_import_fails_when_something_is_missing(release):
-    tasks = release("tasks", "rabbitmq")
-    tasks.bring_up(LESS["rabbitmq"])
+@pytest.fixture(scope="module")
+def tasks(release: Callable[[str, str], Release]) -> Release:
+    made = release("tasks", "rabbitmq")
+    made.bring_up(LESS["rabbitmq"])
+    return made
 
+
+def test_an_export_counts_what_lasts_and_an_import_fails_when_something_is_missing(tasks):
     def shell(script, *arguments):
         return tasks.execute("tasks-0", "sh", "-c", script, *arguments, container="tools")
 
@@ -43,3 +50,57 @@ def test_an_export_counts_what_lasts_and_an_import_fails_when_something_is_missi
     assert shell(f"{VERBS} export 2>&1 >/dev/null") == "Holds at least: 3 definitions\n"
     given["queues"].append({**DURABLE, "name": "amq.skipped"})  # the server leaves out such a name without an error
     assert imported(given).endswith("such as the queue amq.skipped in /\n1\n")
+
+
+def test_rotations_keep_what_was_granted_and_revoked_by_hand_and_a_new_user_gets_none_of_it(tasks: Release) -> None:
+    def ask(method: str, path: str, body: object = None, login: tuple[str, str] | None = None) -> httpx.Response:
+        url = f"http://{tasks.pods()[0].status.pod_ip}:15672/api/{path}"
+        return httpx.request(method, url, json=body, auth=login or admin, timeout=30, trust_env=False)
+
+    def declare(access: str, **entry: str) -> None:
+        tasks.bring_up({**LESS["rabbitmq"], "users": [{"name": "clerk", "access": access}], "logins": {"clerk": entry}})
+
+    def rights(suffix: str = "binding-clerk") -> dict[str, object]:
+        """Return the tags, the limits, what may be configured in each virtual host, and the topics of a binding."""
+        binding = tasks.secret(suffix)
+        login = binding["username"]
+        return {
+            "tags": set(ask("GET", "whoami", login=(login, binding["password"])).json()["tags"]) - {"anywhere"},
+            "limits": ask("GET", f"users/{login}").json()["limits"],
+            "hosts": {one["vhost"]: one["configure"] for one in ask("GET", f"users/{login}/permissions").json()},
+            "topics": [one["write"] for one in ask("GET", f"users/{login}/topic-permissions").json()],
+        }
+
+    admin = "admin", tasks.secret("auth")["admin-password"]
+    declare("write")
+    declared, of_main = rights(), rights("binding")
+    for path, body in {
+        "vhosts/crm%2Feu": {},
+        "permissions/crm%2Feu/clerk": {"configure": "crm.*", "write": ".*", "read": ".*"},
+        "permissions/%2F/clerk": {"configure": "tmp.*", "write": ".*", "read": ".*"},
+        "topic-permissions/%2F/clerk": {"exchange": "amq.topic", "write": "eu.*", "read": ".*"},
+        "user-limits/clerk/max-connections": {"value": 9},
+    }.items():
+        ask("PUT", path, body).raise_for_status()
+    tasks.execute("tasks-0", "rabbitmqctl", "set_user_tags", "clerk", "monitoring", container="rabbitmq")
+    declare("write", slot="a", other="opening")
+    declare("write", slot="b")
+    granted = {"tags": {"monitoring"}, "limits": {"max-connections": 9}, "topics": ["eu.*"]}
+    assert rights() == granted | {"hosts": {"/": "tmp.*", "crm/eu": "crm.*"}}
+    assert (rights("binding"), ask("GET", "users/clerk").status_code) == (of_main, 404)
+
+    ask("DELETE", "permissions/crm%2Feu/clerk_b").raise_for_status()
+    declare("write", slot="b", other="opening")
+    declare("write", slot="a")
+    assert rights() == granted | {"hosts": {"/": "tmp.*"}}
+    declare("read", slot="b", other="closing")
+    assert rights() == granted | {"tags": {"management"}, "hosts": {"/": ""}}
+    assert ask("GET", "whoami", login=("anywhere.login.clerk", "")).status_code == 401
+
+    tasks.execute("tasks-0", "rabbitmqctl", "set_user_tags", "clerk", "monitoring", container="rabbitmq")
+    exported = tasks.execute("tasks-0", "sh", "-c", f"{VERBS} export 2>/dev/null", container="tools")
+    assert json.loads(exported)["users"] == []
+    tasks.bring_up(LESS["rabbitmq"])
+    assert {user["name"] for user in ask("GET", "users").json()} == {"admin", "app", "anywhere.login.app"}
+    declare("write")
+    assert rights() == declared
