@@ -20,14 +20,14 @@ from services.builds.rules.runtimes import mirrored
 from services.core.rules.apply.upgrades import offered_versions
 from services.core.selectors.effective_values import merged
 from services.verification.rules import downloads as rules
-from services.verification.rules.downloads import Download
+from services.verification.rules.downloads import MirroredItem
 
 
 def downloads(user: User, references: Sequence[str], mirror: str) -> list[dict[str, Any]]:
     """Return what the newest versions of packages, by default the bundled ones, fetch; each with who needs it."""
     packages = [catalog.get_package(user, reference) for reference in set(references)]
     listed = bundled.images(ROOT / "helm-charts")
-    users: dict[Download, set[str]] = defaultdict(set)
+    users: dict[MirroredItem, set[str]] = defaultdict(set)
     for package in packages or catalog.visible_packages(user).filter(BUNDLED, is_offered=True):
         version = catalog.get_offered(user, package)
         for chart, values in _charts(version):
@@ -35,9 +35,9 @@ def downloads(user: User, references: Sequence[str], mirror: str) -> list[dict[s
                 users[download].add(package.name)
             is_built = "build" in chart.definition and not is_application(chart.definition)
             for image in rules.of_builds() | listed["builds"] if is_built else ():
-                users[Download("image", image)].add("builds")
+                users[MirroredItem("image", image)].add("builds")
     for image in listed["backups"]:
-        users[Download("image", image)].add("backups")
+        users[MirroredItem("image", image)].add("backups")
     return [
         {
             **asdict(download),
@@ -60,7 +60,7 @@ def _charts(version: Version) -> Iterator[tuple[Version, Mapping[str, Any]]]:
             yield chart, member.get("values") or {}
 
 
-def _images(version: Version, own: Mapping[str, Any], listed: Mapping[str, set[str]]) -> list[Download]:
+def _images(version: Version, own: Mapping[str, Any], listed: Mapping[str, set[str]]) -> list[MirroredItem]:
     """Return the images that a chart's values name. Bundled charts compose some tags, so theirs are `listed`."""
     offered = offered_versions("serverVersion", version.schema, version.values) or [version.app_version]
     tags = list(filter(None, offered))
@@ -68,10 +68,10 @@ def _images(version: Version, own: Mapping[str, Any], listed: Mapping[str, set[s
     images = {image for plan in plans for image in rules.images(merged(version, plan, own), tags)}
     if version.package.provider.slug == PORTAL and version.package.name in listed:
         images = images - rules.images(version.values, tags) | listed[version.package.name]
-    return [Download("image", image) for image in images]
+    return [MirroredItem("image", image) for image in images]
 
 
-def _files(version: Version) -> Iterator[Download]:
+def _files(version: Version) -> Iterator[MirroredItem]:
     if entries := version.definition.get("requires", {}).get("downloads"):
         archive = scan(chart_path(version).read_bytes())
         for entry in entries:

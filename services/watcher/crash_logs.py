@@ -81,10 +81,10 @@ class CrashLogs:
         if full and health.verdict in (HEALTHY, PROGRESSING, DEGRADED, FAILED):
             reason = f"The volume {' or '.join(self.claims)} is full: {name_of(full)} stops for lack of space."
             return Health(DEGRADED if any(map(is_running_and_ready, pods)) else FAILED, FULL, reason)
-        said = next((answer for pod, answer in answered if name_of(pod) == blamed), None)
-        if said and said.error and health.cause and health.cause.container == said.container:
+        logged = next((answer for pod, answer in answered if name_of(pod) == blamed), None)
+        if logged and logged.error and health.cause and health.cause.container == logged.container:
             exited = health.cause.title.partition(":")[0]
-            return replace(health, reason=sentence(f"{exited}: {said.error}"))
+            return replace(health, reason=sentence(f"{exited}: {logged.error}"))
         return health
 
 

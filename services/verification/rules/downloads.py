@@ -23,7 +23,7 @@ _DEFAULT_SERIES = {
 
 
 @dataclass(frozen=True, order=True)
-class Download:
+class MirroredItem:
     """`kind` is image, pypi, maven or other; `source` an image, a requirement, a path in a repository, or a URL."""
 
     kind: str
@@ -61,14 +61,14 @@ def of_builds() -> set[str]:
     return {runtimes.GIT, runtimes.CRANE, runtimes.GRADLE.format(compiled.JAVA_DEFAULT), *of_builders} - {""}
 
 
-def files(entry: Mapping[str, Any], values: Mapping[str, Any], lists: Sequence[str]) -> Iterator[Download]:
+def files(entry: Mapping[str, Any], values: Mapping[str, Any], lists: Sequence[str]) -> Iterator[MirroredItem]:
     """Yield what an entry of `requires.downloads` fetches, given the texts of its `lists`."""
     address, text = str(find(values, entry["path"], "")), "\n".join(lists)
     if address == INDEXES["pypi_mirror"]:
         for requirement, hashes in _REQUIREMENT.findall(text):
             digests = tuple(_DIGEST.findall(hashes))
-            yield Download("pypi", requirement, digests, "" if digests else entry["text"])
+            yield MirroredItem("pypi", requirement, digests, "" if digests else entry["text"])
     elif address == INDEXES["maven_mirror"]:
-        yield from (Download("maven", path, (digest,)) for digest, path in _JAR.findall(text))
+        yield from (MirroredItem("maven", path, (digest,)) for digest, path in _JAR.findall(text))
     if address and (not lists or address not in INDEXES.values()):
-        yield Download("other", address, note=entry["text"])
+        yield MirroredItem("other", address, note=entry["text"])

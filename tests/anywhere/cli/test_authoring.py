@@ -33,7 +33,7 @@ def published(folder: Path) -> reading.Chart:
 def test_a_new_chart_is_published_as_it_is(courier):
     chart = published(courier)
     assert (chart.name, chart.findings) == ("courier", [])
-    assert chart.plans[0]["requests"]["cpu"] == pytest.approx(0.1)
+    assert chart.plans[0]["requests"]["cpu"] == pytest.approx(0.105), "with the sidecar of the probe"
     assert {"probe", "conformance", "binding"} <= chart.definition.keys()
 
 

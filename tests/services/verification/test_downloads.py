@@ -24,7 +24,7 @@ def test_each_list_of_a_chart_names_files(chart):
 def test_a_requirement_over_several_lines_has_all_its_hashes():
     text = f"client==2.1 \\\n  --hash=sha256:{'a' * 64} \\\n  --hash=sha256:{'b' * 64}"
     (found,) = downloads.files({"path": "index"}, {"index": "https://pypi.org/simple"}, [text])
-    assert found == downloads.Download("pypi", "client==2.1", ("a" * 64, "b" * 64))
+    assert found == downloads.MirroredItem("pypi", "client==2.1", ("a" * 64, "b" * 64))
 
 
 def test_an_image_of_others_gets_its_registry_and_its_version():
