@@ -46,7 +46,7 @@ def test_a_missing_image_fails_the_install(aw: CommandLine, kubectl: Callable[..
 def test_more_memory_than_any_node_has_fails_preflight(aw: CommandLine, name: str) -> None:
     error = failed(aw, name, "--set", "resources.memory=900Gi")["error"]
     assert error["code"] == "preflight.pod_too_large"
-    assert "0/3" in error["detail"] and "900 GiB" in error["detail"]
+    assert "0/3" in error["detail"] and "900.1 GiB" in error["detail"], "with the sidecar of the probe"
 
 
 def test_a_missing_storage_class_fails_preflight(aw: CommandLine, name: str) -> None:
