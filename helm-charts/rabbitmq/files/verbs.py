@@ -191,7 +191,7 @@ def api(method: str, path: str, body: object = None) -> Any:
 
 
 def pass_on(source: dict[str, Any], login: str) -> None:
-    """Give a new login the limits and the permissions of its user's other login."""
+    """Copy the limits and permissions of a user's other login to the new one."""
     for limit, value in source["limits"].items():
         api("PUT", f"user-limits/{login}/{limit}", {"value": value})
     for kind in ("topic-permissions", "permissions"):

@@ -86,7 +86,7 @@ class Crash:
         return "" if any(one["is_server"] for one in containers) else errors.NO_SERVER
 
     def _kill(self, containers: Sequence[Container]) -> None:
-        """Give each container the same moment, by which all have got their command."""
+        """Schedule SIGKILL in every container for the same time, late enough for all commands to have started."""
         clock = self.check.progress.run.clock
         alive = [one for one in containers if not self._end_of(one)]  # a lost worker may have killed some
         moment = clock.now() + 1.5 * self.check.progress.get("seconds") + 1

@@ -70,7 +70,7 @@ class VolumeJob:
         return "" if is_full else errors.NOT_FULL
 
     def make_group_writable(self) -> str:
-        """Give the group the rights that the kubelet gives it for fsGroup."""
+        """Set the group permissions that the kubelet sets for fsGroup."""
         count = self.progress.once("shared", lambda: self._run("share"))
         self.delete()
         return "" if count.isdecimal() and int(count) else errors.NOT_GROUP_WRITABLE

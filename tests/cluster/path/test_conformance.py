@@ -87,7 +87,7 @@ def jars(kubectl, name, engine):
 
 @pytest.fixture
 def disks(store):
-    """Give the scratch services a cloud's disks. The backup storage is older, and keeps its own. kind has none."""
+    """Make cloud disks the default StorageClass, except on kind. The backup storage keeps its earlier volume."""
     with nullcontext() if IS_KIND else cloud_disks():
         yield
 
