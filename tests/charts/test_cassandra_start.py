@@ -1,4 +1,4 @@
-"""Tests of a Cassandra node's start script: its seeds and its rack."""
+"""Tests of a Cassandra node's start script: its seeds, its rack and its commit log."""
 
 import subprocess
 from collections.abc import Callable
@@ -84,6 +84,15 @@ def test_a_zone_is_a_rack_and_a_node_keeps_the_one_it_had(start: Callable) -> No
     assert "1.35" in start(0, True, racks=3)["refused"]
     assert "rack=east" in start(0, True, racks=3, zone="east")["cassandra-rackdc.properties"]
     assert "rack=east" in start(0, True, racks=3, zone="west")["cassandra-rackdc.properties"]
+
+
+def test_only_commit_log_segments_without_any_content_are_removed(start: Callable, tmp_path: Path) -> None:
+    (folder := tmp_path / "var/lib/cassandra/commitlog").mkdir()
+    zeros = bytes(1 << 16)
+    for number, content in enumerate([b"", zeros, b"\0\0\0\x08" + zeros, zeros + b"record"]):
+        (folder / f"CommitLog-8-{number}.log").write_bytes(content)
+    assert "cassandra.yaml" in start(0, True)
+    assert sorted(file.name for file in folder.iterdir()) == ["CommitLog-8-2.log", "CommitLog-8-3.log"]
 
 
 def test_cleanup_runs_on_the_existing_nodes_after_scaling_up(packed: Callable[[str], Chart]) -> None:

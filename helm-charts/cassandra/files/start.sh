@@ -70,6 +70,11 @@ enter() {
 
 [ -e $data/joined ] || enter
 
+# A power cut leaves only zeros in a commit log segment that was never synced, and Cassandra does not start with one.
+for segment in "$data"/commitlog/CommitLog-*.log; do
+  if [ -e "$segment" ] && cmp -sn "$(stat -c %s "$segment")" "$segment" /dev/zero; then rm "$segment"; fi
+done
+
 rack=rack1
 if [ "$RACKS" != 1 ]; then
   [ -s $data/rack ] || { [ -z "${ZONE:-}" ] || echo "$ZONE" >$data/rack; }

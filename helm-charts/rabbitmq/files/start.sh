@@ -30,6 +30,9 @@ if [ ! -d "/var/lib/rabbitmq/mnesia/$RABBITMQ_NODENAME/msg_stores" ]; then
   kill $!
 fi
 
+# A power cut leaves a new table empty, and RabbitMQ does not start with one. It makes a missing one anew.
+[ ! -d /var/lib/rabbitmq/mnesia ] || find /var/lib/rabbitmq/mnesia -name '*.dets' -empty -delete
+
 mkdir -p /tmp/conf.d
 (
   umask 077
