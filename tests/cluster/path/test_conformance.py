@@ -48,6 +48,7 @@ AREAS = {
 }
 SOAK_AREAS = {"valkey": "valkey-nats-soak", "nats": "valkey-nats-soak"}
 SOAK_STEPS = {"postgresql": 25}  # of the others 10; the servers in Java take minutes for each
+SOAK_SECONDS = 2520 + 300 * int(os.environ.get("STEPS") or 0)
 NODE_COMMAND = """\
 #!/bin/sh
 case $1 in
@@ -103,10 +104,10 @@ def power(kubectl, tmp_path):
         kubectl("uncordon", node)
 
 
-def verify(aw, kubectl, package, *options):
+def verify(aw, kubectl, package, *options, seconds=2520):
     """Return the operation, once nothing of it is left."""
     ended = aw.json(
-        "clusters", "verify", "real", "--conformance", "--package", package, *options, code=None, seconds=2520
+        "clusters", "verify", "real", "--conformance", "--package", package, *options, code=None, seconds=seconds
     )
     assert ended.get("result"), ended
     print(ended["result"]["report"])
@@ -160,15 +161,16 @@ def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, disks, power, ind
     assert json.loads((folder / "conformance.json").read_text())["checks"] == list(checks.values())
 
 
-@pytest.mark.timeout(2640)
+@pytest.mark.timeout(SOAK_SECONDS + 120)
 @pytest.mark.parametrize("engine", [case(engine, area=SOAK_AREAS.get(engine, f"{engine}-soak")) for engine in ENGINES])
-def test_a_bundled_engine_survives_a_soak(aw, api, kubectl, disks, power, index, jars, tmp_path, engine):
+def test_a_bundled_engine_survives_a_soak(aw, api, kubectl, disks, power, index, tmp_path, engine):
+    """It has no `jars`: `kubectl drain` refuses the node of their pod, which has no controller."""
     seed = int(os.environ.get("SEED") or secrets.randbelow(10**6))
     count = int(os.environ.get("STEPS") or SOAK_STEPS.get(engine, 10))
     print(f"SEED={seed} STEPS={count}", flush=True)
     has_previous = not IS_SHORT and publish_previous(api, engine, tmp_path)
-    options = ("--soak", str(count), "--seed", str(seed), "--node-command", power, "--pypi-mirror", index, *jars)
-    ended = verify(aw, kubectl, engine, *options)
+    options = ("--soak", str(count), "--seed", str(seed), "--node-command", power, "--pypi-mirror", index)
+    ended = verify(aw, kubectl, engine, *options, seconds=SOAK_SECONDS)
     assert ended["state"] == "succeeded", ended["error"]
     (soak,) = ended["result"]["soak"]
     assert (soak["seed"], len(soak["steps"])) == (seed, count + 4)
