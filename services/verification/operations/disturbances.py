@@ -144,8 +144,12 @@ class Disturbances:
 
     def why_crowded(self) -> str:
         """Return why the leader's node is one too many to lose, or ""."""
-        node = self.leader()[2]
-        return errors.SHARED_NODE if [_victim(pod)[2] for pod in self.target().all()].count(node) > 1 else ""
+        node, service, servers = self.leader()[2], self.service, self.target()
+        rules = roles.declared(service.version.definition, merged_values(service), service.name)
+        for workload in {servers.workload, *(rule.workload for rule in rules)}:
+            if [_victim(pod)[2] for pod in replace(servers, workload=workload).all()].count(node) > 1:
+                return errors.SHARED_NODE
+        return ""
 
     def lose_node(self, node: str, ledger: LedgerJob) -> str:
         """Have a node turned off and, once writes flow without it, on again; return why it was not checked, or ""."""

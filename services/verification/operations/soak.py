@@ -19,8 +19,9 @@ from anywhere.kubernetes.errors import Forbidden
 from anywhere.kubernetes.gateway import Object
 from anywhere.kubernetes.objects import name_of
 from anywhere.operations.errors import OperationInProgress, WaitFor
-from anywhere.operations.models import Operation
+from anywhere.operations.models import ACTIVE, Operation
 from catalog.models import Version
+from catalog.rules.values import find
 from services.backups import actions as backups
 from services.core.actions import service_requests
 from services.core.models import Service, Verdict
@@ -33,7 +34,7 @@ from services.verification.rules import soaks
 
 FORMER_LOGINS = 2  # an engine may alternate between two logins
 REMOVAL_SECONDS, SILENT_SECONDS = 120, 5
-LEFTOVER_KINDS = ("Pod", "Job", "CronJob", "Secret", "ConfigMap", "Service", "PersistentVolumeClaim")
+LEFTOVER_KINDS = ("Pod", "Job", "CronJob", "Secret", "ConfigMap", "Service", "PersistentVolumeClaim", "Lease")
 
 
 @dataclass
@@ -138,15 +139,22 @@ class Soak(Suite):
     def _renew(self, step: str) -> str:
         """Change the names in the certificates, for which the servers need new ones as they do before an expiry."""
         host = f"{step}.invalid"
-        change = {"values": {"tls": {"hosts": [host]}}, "merge": True}
         with self._at(step) as check:
-            request = partial(service_requests.request_change, check.service, self.user, change)
 
             def renewed() -> str:
-                self._delegate(step, request, "change", check.service.name)
+                if not check.progress.once("had-tls", lambda: find(merged_values(check.service), "tls.enabled")):
+                    self._change_tls(check, "enabled", value=True)  # an upgrade does not turn it on
+                self._change_tls(check, "hosts", value=[host])
                 return check.await_certificate(host)
 
             return self._measure(check, renewed)
+
+    def _change_tls(self, check: RunningCheck, key: str, *, value: object) -> None:
+        service, change = check.service, {"values": {"tls": {key: value}}, "merge": True}
+        before = check.progress.once(f"{key}:generation", lambda: service.generation)
+        request = partial(service_requests.request_change, service, self.user, change)
+        match = {"kind": "change", "subject_id": service.pk, "generation__gt": before}
+        children.delegate(self.run, check.progress.step, request, **match)
 
     def _suspend(self, step: str) -> str:
         with self._at(step) as check:
@@ -228,13 +236,18 @@ class Soak(Suite):
             return self._measure(check, lambda: take_away(check, node), not_on=node)
 
     def _leftovers(self, step: str) -> str:
-        """Fail if the namespace has anything of the soak. Where others use it too, only what names the soak counts."""
+        """Fail if the namespace has anything of the soak, or an operation still locks one of its services.
+
+        Where others use the namespace too, only what names the soak counts.
+        """
         foreign = set(self._progress("install").get("foreign"))
         is_shared = self.cluster.access_mode == "namespace"
 
         def left() -> list[str]:
             new = [obj for obj in self._objects() if obj["metadata"]["uid"] not in foreign]
-            return [f"{obj['kind']} {name_of(obj)}" for obj in new if not is_shared or self._is_named_in(obj)]
+            names = [f"{obj['kind']} {name_of(obj)}" for obj in new if not is_shared or self._is_named_in(obj)]
+            locks = Operation.objects.filter(subject_id__in=[service.pk for service in self.services()])
+            return [*names, *(f"Operation {operation}" for operation in locks.filter(state__in=ACTIVE))]
 
         is_clean = StepProgress(self.run, step).until(
             "gone", lambda: not left(), REMOVAL_SECONDS, "Waiting for the removal"

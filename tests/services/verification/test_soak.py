@@ -3,13 +3,18 @@
 from __future__ import annotations
 
 from collections import Counter
+from datetime import timedelta
 
 import pytest
+import yaml
 
+from anywhere.kubernetes.objects import name_of
 from anywhere.operations.models import Operation
+from services.core.models import Service
+from services.verification import errors
 from services.verification.models import PackageVerification
 from services.verification.rules import soaks
-from tests.services.core.operations.conftest import let_pass, world
+from tests.services.core.operations.conftest import VALUES, let_pass, world
 from tests.services.verification.ledgers import (
     EVERYTHING,
     _short_waits,
@@ -20,6 +25,7 @@ from tests.services.verification.ledgers import (
     run_suite,
     storage,
 )
+from tests.support import factories
 
 __all__ = ["_short_waits", "cell", "storage", "world"]
 ALL = [
@@ -72,9 +78,9 @@ def test_a_package_goes_only_through_what_it_declares():
     assert soaks.transitions({**EVERYTHING, "procedures": [SWITCH]}, tls, has_nodes=True) == ALL
 
 
-def seed_for(*steps):
+def seed_for(*steps, values=None):
     """Return a seed whose soak begins with these steps, of a package that declares EVERYTHING."""
-    possible = soaks.transitions(EVERYTHING, {}, has_nodes=True)
+    possible = soaks.transitions(EVERYTHING, values or {}, has_nodes=True)
     return next(seed for seed in range(10_000) if drawn(possible, len(steps), seed) == list(steps))
 
 
@@ -127,15 +133,58 @@ class TestRun:
         ]
         assert not any(node["spec"]["unschedulable"] for node in world.cell.of("Node"))
 
-    def test_what_is_left_of_the_soak_fails_it(self, world):
+    def test_a_service_from_a_version_without_tls_gets_it_before_its_renewal(self, world):
+        def sign(world, parent):
+            for service in Service.objects.filter(values__tls__enabled=True):
+                hosts = service.values["tls"].get("hosts", ())
+                for pod in world.cell.of("Pod"):
+                    world.cell.logs[service.namespace, name_of(pod)] = [f"DNS:{host}" for host in hosts]
+
+        values = yaml.safe_load(VALUES) | {"users": [], "logins": {}, "tls": {"enabled": False, "hosts": []}}
+        values["auth"] |= {"username": "app", "loginPasswords": ""}
+        publish(world, "0.9.0", **EVERYTHING)
+        publish(world, files={"values.yaml": yaml.safe_dump(values)}, defaults={"tls": {"enabled": True}}, **EVERYTHING)
+        seed = seed_for("renew", "renew", values={"tls": {"enabled": True, "hosts": []}})
+        parent, _ = run_suite(world, sign, soak=2, seed=seed, lose_node=True, publish=False)
+        assert {step["outcome"] for step in parent.result["soak"][0]["steps"]} == {"passed"}, parent.result["report"]
+        assert parent.children.filter(kind="change").count() == 4  # the upgrade, TLS and two renewals
+
+    def test_a_node_stays_on_that_has_two_members_of_any_role(self, world):
+        def with_voters(request, render=world.cell.render):
+            objects = render(request)
+            servers = next(obj for obj in objects if obj["kind"] == "StatefulSet")
+            meta = servers["metadata"] | {"name": f"{request.release}-voter"}
+            return [*objects, servers | {"metadata": meta, "spec": servers["spec"] | {"replicas": 4}}]
+
+        world.cell.render = with_voters
+        voters = {"component": "voter", "workload": "{fullname}-voter", "needs": "majority"}
+        publish(world, **EVERYTHING | {"role": [*EVERYTHING["role"], voters]})
+        parent, _ = run_suite(world, soak=1, seed=seed_for("node"), lose_node=True, publish=False)
+        assert parent.result["soak"][0]["steps"][2]["detail"] == errors.SHARED_NODE
+        assert "off" not in world.cell.turned
+
+    @pytest.mark.parametrize(("api", "kind"), [("v1", "Secret"), ("coordination.k8s.io/v1", "Lease")])
+    def test_what_is_left_of_the_soak_fails_it(self, world, api, kind):
         def litter(world, parent):
             if parent.steps[0]["state"] == "done":
                 meta = {"name": "litter", "namespace": "anywhere-verify"}
-                world.cell.put({"apiVersion": "v1", "kind": "Secret", "metadata": meta})
+                world.cell.put({"apiVersion": api, "kind": kind, "metadata": meta})
 
         publish(world, **EVERYTHING)
         parent, _ = run_suite(world, litter, soak=1, seed=seed_for("suspend"), lose_node=True, publish=False)
-        assert "Objects are left over. Secret litter. [conformance.left_over]" in parent.error["detail"]
+        assert f"Objects are left over. {kind} litter. [conformance.left_over]" in parent.error["detail"]
+
+    def test_an_operation_that_still_locks_a_removed_service_fails_it(self, world):
+        def lock(world, parent):
+            """Queue an operation so old that a worker takes it only after the soak has looked."""
+            for service in Service.objects.filter(operation__kind="uninstall"):
+                subject = {"subject_type": "upkeep", "subject_id": service.pk, "subject_name": "ring"}
+                queued = factories.operation(world.organization, "probe", state="queued", **subject)
+                Operation.objects.filter(pk=queued.pk).update(created_at=parent.created_at - timedelta(days=1))
+
+        publish(world, **EVERYTHING)
+        parent, _ = run_suite(world, lock, soak=1, seed=seed_for("suspend"), lose_node=True, publish=False)
+        assert "Objects are left over. Operation probe ring. [conformance.left_over]" in parent.error["detail"]
 
     def test_a_soak_without_a_seed_tells_the_one_that_it_got(self, world):
         publish(world)
