@@ -79,7 +79,7 @@ def failovers(known: Known, now: datetime) -> Iterator[Observation]:
             source="health",
             code="role.failover",
             title=found["message"],
-            detail=f"{row['name']} failed over at {found['at']:%H:%M:%S} UTC. Clients had to connect again.",
+            detail=f"{row['name']} failed over, as seen at {found['at']:%H:%M:%S} UTC. Clients had to connect again.",
             next=AFTER_FAILOVER,
             cluster=Subject(row["cluster_id"], row["cluster__name"]),
             service=Subject(row["id"], row["name"]),
