@@ -12,6 +12,8 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.x509.oid import NameOID
 
+SSL_REQUEST = bytes.fromhex("0000000804d2162f")  # with which a client of PostgreSQL asks for TLS
+
 
 class Authority:
     """Signs server certificates; `certificate` is the CA's own, in PEM."""

@@ -12,12 +12,11 @@ import psycopg2
 import pytest
 import redis
 
-from tests.cluster.charts.certificates import serial
+from tests.cluster.charts.certificates import SSL_REQUEST, serial
 from tests.cluster.path.commands import SMALL, done, rows
 from tests.support.build_sources import address_for_pods
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("access"), pytest.mark.images("pgbouncer", "haproxy")]
-SSL_REQUEST = bytes.fromhex("0000000804d2162f")
 SEVERAL = ("--set", "replicas=3,synchronous.replicas=1,patroni.image.tag=3.13-slim-patroni,resources.memory=384Mi")
 
 
