@@ -17,6 +17,7 @@ kill)
     sleep "$2"
     [ $target = children ] || prlimit --pid 1 --cpu=0:0 || kill -ABRT 1
     kill -9 -1
+    [ $target = first ] || { sleep 2 && kill 1; }  # a shell that outlives its children would start them again
   ) </dev/null >/dev/null 2>&1 &
   ;;
 esac

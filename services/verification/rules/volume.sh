@@ -24,7 +24,8 @@ inspect) df -Pk "$folder" && cat /proc/self/mountinfo ;;
 fill) echo "$3" >"$here/fill" ;;
 state) [ ! -e "$here/full" ] || echo full ;;
 share) # as the kubelet does for fsGroup; the files of other users, such as lost+found, stay as they are
-  find "$folder" -xdev -user "$(id -u)" \( -type d -exec chmod ug+rwx,g+s {} + -o -type f -exec chmod ug+rw {} + \) 2>/dev/null
+  find "$folder" -xdev -user "$(id -u)" -type d -exec chmod ug+rwx,g+s {} + 2>/dev/null  # BusyBox skips this in parentheses
+  find "$folder" -xdev -user "$(id -u)" -type f -exec chmod ug+rw {} + 2>/dev/null
   find "$folder" -xdev -mindepth 1 -user "$(id -u)" ! -type l -perm -020 2>/dev/null | wc -l
   ;;
 esac
