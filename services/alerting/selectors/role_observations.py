@@ -19,6 +19,7 @@ WRITES, FAILOVERS = "writes:", "failover:"
 DURING_OPERATION = timedelta(minutes=5)  # an outage is told after so long, even if an operation still runs
 SHOWN = timedelta(minutes=10)  # a failover's alert stays open so long
 PLANNED = timedelta(minutes=1)  # a takeover so soon after an operation belongs to it
+MOVES_NO_LEADER = (*READ_ONLY_KINDS, "back_up", "drill", "probe", "test")  # kinds of operations
 AFTER_FAILOVER = "Find out why the former leader failed: the service's timeline and its log tell."
 ABOUT = ("id", "name", "namespace", "organization_id", "cluster_id", "cluster__name", "package__name", "labels")
 STATE = ("reason", "health_code", "health_since", "operation__state", "objects_seen__outage__remedy")
@@ -61,7 +62,7 @@ def failovers(known: Known, now: datetime) -> Iterator[Observation]:
         subject_type="service",
         subject_id=OuterRef("service"),
         created_at__lt=OuterRef("at"),
-    ).exclude(kind__in=READ_ONLY_KINDS)
+    ).exclude(kind__in=MOVES_NO_LEADER)
     rows = Sighting.objects.filter(
         Q(reason=FAILOVER) | Q(~Exists(operations), reason=UNEXPLAINED),
         kind=TAKEOVER,

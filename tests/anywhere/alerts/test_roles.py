@@ -62,19 +62,19 @@ def test_an_operation_delays_the_alert_but_does_not_hide_it(world):
 
 
 @pytest.mark.parametrize(
-    ("how", "operation_ended", "is_told"),
+    ("how", "kind", "operation_ended", "is_told"),
     [
-        (roles.FAILOVER, 10, True),
-        (roles.SWITCHOVER, 600, False),
-        (roles.UNEXPLAINED, 10, False),
-        (roles.UNEXPLAINED, 600, True),
+        (roles.FAILOVER, "procedure", 10, True),
+        (roles.SWITCHOVER, "procedure", 600, False),
+        (roles.UNEXPLAINED, "procedure", 10, False),
+        (roles.UNEXPLAINED, "procedure", 600, True),
+        (roles.UNEXPLAINED, "back_up", 10, True),
+        (roles.UNEXPLAINED, "drill", 10, True),
     ],
 )
-def test_a_takeover_is_in_the_timeline_and_told_unless_it_was_planned(world, how, operation_ended, is_told):
+def test_a_takeover_is_in_the_timeline_and_told_unless_it_was_planned(world, how, kind, operation_ended, is_told):
     service, at = factories.service(world.organization, "orders"), world.now
-    factories.operation(
-        world.organization, "procedure", subject_type="service", subject_id=service.pk, state="succeeded"
-    )
+    factories.operation(world.organization, kind, subject_type="service", subject_id=service.pk, state="succeeded")
     Operation.objects.update(created_at=at - timedelta(hours=1), finished_at=at - timedelta(seconds=operation_ended))
     Sighting.objects.create(service=service, kind=roles.TAKEOVER, at=at, reason=how, message=TITLE)
     world.wait(minutes=12)

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from anywhere.alerts.operations.evaluate import START
 from services.alerting.selectors.role_observations import PLANNED
 from tests.cluster.charts.certificates import SSL_REQUEST, serial
 from tests.cluster.charts.ledger import Ledger
@@ -71,9 +72,10 @@ def test_a_failover_a_renewal_and_a_scheduled_backup_need_no_portal(told, kubect
         return [one for one in listed if datetime.fromisoformat(one["taken_at"]) >= due]
 
     told.portal.start()
-    wait_for(lambda: f"{successor} took over from {former}" in messages(), lambda: f"the failover: {messages()}", 120)
     wait_for(lambda: aw.health(name)["verdict"] == "healthy", "it is seen healthy", 60)
     aw.run("backups", "schedule", name, "--cron", "30 2 * * *")  # or the portal looks within ten minutes
     assert len(wait_for(scheduled, "the scheduled backup is listed", 60)) == 1
     counted = done(aw, "backups", "drill", name)["counted"]["Archive"]
     assert counted.replace(" ", "") == f"{len(numbers(database))}rows"
+    failover, seconds = f"{successor} took over from {former}", START.total_seconds() + 60
+    wait_for(lambda: failover in messages(), lambda: f"the failover: {messages()}", seconds)
