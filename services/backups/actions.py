@@ -277,7 +277,7 @@ def request_restore(
     service, operation = service_requests.request_install(
         source.organization, user, cluster=cluster, version=plan.version, name=name, namespace=namespace,
         plan=plan.state.plan or None, values=plan.values, labels=source.labels,
-        secrets=plan.state.secrets, hook_seconds=source.hook_seconds,
+        secrets=plan.state.secrets, hook_seconds=source.hook_seconds, is_copy=True,
         summary=f"Create a standby of {source.name}" if as_standby else f"Restore a backup of {source.name}",
     )  # fmt: skip
     applications.check_own_database(source, service)

@@ -59,6 +59,7 @@ def request_copy(service: Service, user: User, cluster: Cluster) -> Operation:
         source.organization, user, cluster=cluster, version=get_offered(user, source.package, source.version.version),
         name=source.name, namespace=source.namespace, plan=source.plan, hook_seconds=source.hook_seconds,
         values=insert_secrets(source.values, source.secrets or {}), secrets=source.secrets, labels=source.labels,
+        is_copy=True,
     )  # fmt: skip
     succession.inherit(source, copy, Occasion.COPY)
     return operation

@@ -87,6 +87,11 @@ def package(name: str = "", owner: Provider | None = None, version: str = "1.0.0
     return row
 
 
+def defaults_for_new(like: Service, **values: Any) -> None:
+    """Give the version of a service defaults that the service has not got, since it is older."""
+    Version.objects.filter(pk=like.version_id).update(definition=like.version.definition | {"defaults": values})
+
+
 def cluster(owner: Organization, name: str = "", **fields: Any) -> Cluster:
     """Return a registered cluster that is reachable."""
     facts = {"state": ClusterState.REGISTERED, "server": "https://192.0.2.10:6443", "reachable": True}

@@ -58,9 +58,11 @@ def request_install(
     secrets: Mapping[str, str] | None = None,
     summary: str = "",
     is_managed: bool = False,
+    is_copy: bool = False,
 ) -> tuple[Service, Operation]:
     """Return the new service and the operation that installs it; `secrets` go with another service's `values`.
 
+    A copy does not get the defaults for new services, such as TLS: the original's clients have to work with it.
     Raise ServiceNameTaken, InvalidServiceName, InvalidLabels, InvalidValues or ClusterNotConnected.
     """
     check_place(user, cluster.organization_id, cluster.pk, namespace)
@@ -68,7 +70,7 @@ def request_install(
     if problem := names.problem_with_install(version.package.provider.slug, version.package.name, name, namespace):
         raise errors.InvalidServiceName.of_field(*problem)
     check_labels(labels or {})
-    values = values_of_new(version, plan, values or {})
+    values = dict(values or {}) if is_copy else values_of_new(version, plan, values or {})
     kept = secrets or secrets_of_predecessor(cluster, namespace, name, version, values)
     choice = validated_choice(version, plan, values, kept)
     try:

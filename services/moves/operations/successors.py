@@ -31,7 +31,7 @@ def request_install(
     successor, operation = service_requests.request_install(
         source.organization, user, cluster=target, version=source.version, name=source.name,
         namespace=source.namespace, plan=source.plan or None, values=selectors.values_on(source, target),
-        hook_seconds=source.hook_seconds, labels=source.labels, secrets=source.secrets,
+        hook_seconds=source.hook_seconds, labels=source.labels, secrets=source.secrets, is_copy=True,
     )  # fmt: skip
     successor.kept_secrets, successor.restorable_until = secrets, timezone.now() + undo.PERIOD
     successor.save(update_fields=["kept_secrets_blob", "restorable_until"])

@@ -73,7 +73,7 @@ def _install(copy: ServiceCopy, user: User, target: Environment) -> Service:
         service, _ = service_requests.request_install(
             source.organization, user, cluster=cluster, version=copy.version, name=source.name,
             namespace=target.namespace, plan=copy.plan or None, values=copy.values, secrets=copy.secrets,
-            hook_seconds=source.hook_seconds, summary=summary if copy.fork else "",
+            hook_seconds=source.hook_seconds, summary=summary if copy.fork else "", is_copy=True,
         )  # fmt: skip
     except UserFault as refusal:
         refusal.detail, refusal.fields = f"{source.name} cannot be copied. {refusal.detail}", {}

@@ -13,6 +13,7 @@ from services.backups.rules import copies, jobs
 from services.core.models import Service
 from tests.services.backups.jobs import cell, post, run, service
 from tests.services.core.operations.conftest import World
+from tests.support import factories
 from tests.support.bundled import definition_of
 
 pytestmark = pytest.mark.ci
@@ -43,6 +44,13 @@ def test_the_plan_names_what_is_left_out_and_values_can_be_given(world: World, s
     given = {"ingress": {"enabled": True, "host": "then.example.org"}}
     run(world, service, "restore/", {"name": "shared", "values": given})
     assert Service.objects.get(name="shared").values == given
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_restored_service_does_not_get_the_defaults_for_new_ones(world: World, service: Service) -> None:
+    factories.defaults_for_new(service, note="new")
+    assert run(world, service, "restore/", {"name": "then"}).state == "succeeded"
+    assert Service.objects.get(name="then").values == service.values
 
 
 def test_a_storage_class_stays_unless_the_cluster_is_known_to_lack_it() -> None:

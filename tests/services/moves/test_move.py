@@ -101,6 +101,12 @@ def test_a_move_takes_the_facts_of_the_target_and_the_copy_is_made_with_those_of
     assert registries == ["home.test", "west.test"]
 
 
+def test_a_moved_service_does_not_get_the_defaults_for_new_ones(world, west, db):
+    factories.defaults_for_new(db, note="new")
+    assert end(move(world, db)).state == "succeeded"
+    assert Service.objects.get(state="present").values == db.values and west.applied == world.cell.applied
+
+
 def test_a_providers_grant_follows_a_move_and_no_copy(world, db):
     before = factories.grant(db, max_replicas=3, availability_targets={"*": 99.9})
     for occasion in (Occasion.COPY, Occasion.RESTORE):

@@ -148,6 +148,13 @@ def test_an_unhealthy_copy_is_rolled_back_and_the_change_is_continued_and_undone
     assert fleet.post("undo/", 409)["code"] == "copies.nothing_left"
 
 
+def test_a_copy_does_not_get_the_defaults_for_new_services(fleet):
+    factories.defaults_for_new(fleet.on("a"), note="new")
+    fleet.cluster("d")
+    assert fleet.end(fleet.post("", cluster="d")).state == "succeeded"
+    assert fleet.cells["d"].applied == fleet.cells["a"].applied
+
+
 def test_an_earlier_copy_that_turns_unhealthy_stops_the_next_stage(fleet):
     fleet.is_sick = lambda copy: is_broken_on("a")(copy) and "note" in fleet.on("b").values
     assert fleet.end(fleet.post("change/", **NEW)).error["code"] == "copies.unhealthy"

@@ -36,6 +36,7 @@ def test_a_copy_has_nothing_of_production_and_its_image_is_promoted(shop, practi
     assert "secrets.API_KEY" in plan["services"][1]["notes"][0] and API_KEY not in str(plan)
     assert (Environment.objects.count(), Service.objects.count()) == (1, 2)
 
+    factories.defaults_for_new(shop.service("shop", "web"), env={"ONLY_IF_NEW": "yes"})
     staging = copied(shop)
     assert shop.work() == []
     db, web = (shop.service("shop-staging", name) for name in ("db", "web"))
