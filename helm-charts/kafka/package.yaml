@@ -311,6 +311,17 @@ conformance:
     users: [{name: reader, topics: [ledger], may: [read]}]
     topics: {declared: [{name: ledger, partitions: 3}]}
   ledger: {script: ledger.sh, write: sh -c "$SCRIPT" ledger write, read: sh -c "$SCRIPT" ledger read, silenceSeconds: 60}
+  leader:  # a broker, since the active controller has no records
+    container: kafka
+    command:
+      - bash
+      - -c
+      - |
+        . /etc/kafka/settings/admin.sh
+        exec 9>/tmp/run/probe.lock
+        flock 9  # the broker's memory has room for one command
+        id=$(kafka topics --describe --topic ledger | awk '$3 == "Partition:" && $4 == 0 && $6 ~ /^[0-9]+$/ {print $6}')
+        [ -n "$id" ] && echo "${HOSTNAME%-*}-$((id - FIRST_ID))"
 probe:
   - {when: {path: standby.follow, equals: true}, component: mirror, command: [python3, /mirror/mirror.py, probe]}
   - timeoutSeconds: 120
