@@ -73,7 +73,8 @@ def stop_drills(kubernetes: KubernetesGateway, repository: VolumeRepository, but
 
 def delete_abandoned(gateways: Gateways, service: Service) -> None:
     """Delete the jobs of cancelled backups: a volume cannot be deleted while even a finished pod has it."""
-    if not Operation.objects.filter(subject_id=service.pk, kind="back_up", state__in=ACTIVE).exists():
+    backups = Operation.objects.filter(subject_id=service.pk, kind="back_up", state__in=ACTIVE)
+    if not backups.filter(cancel_requested_at=None).exists():
         for repository in service.backup_repositories.all():
             selector = f"{jobs.LABEL}={repository.pk}"
             cluster_jobs.delete(gateways.kubernetes, service.namespace, selector, prefix="backup-")

@@ -262,15 +262,18 @@ class Trial:
         return ""
 
     def uninstall(self, step: str, service: Service) -> None:
-        """Remove a scratch service with its data."""
+        """Remove a scratch service with its data.
+
+        This runs again when the uninstall has ended, and so also removes a backup that has begun meanwhile.
+        """
         others = Operation.objects.filter(subject_type__in=("backups", "access"), subject_id=service.pk)
         for other in others.filter(state__in=ACTIVE):
             with suppress(NotCancellable):  # it has ended just now
                 operations.cancel(other)
+        with suppress(GatewayError), self.run.connect(access_of(self.cluster)) as gateways:
+            for repository in service.backup_repositories.all():  # the pods of a cancelled backup hold its volumes
+                cluster_jobs.delete(gateways.kubernetes, service.namespace, f"{jobs.LABEL}={repository.pk}")
         if service.state == ServiceState.PRESENT:
-            with suppress(GatewayError), self.run.connect(access_of(self.cluster)) as gateways:
-                for repository in service.backup_repositories.all():  # the pods of a cancelled backup hold its volumes
-                    cluster_jobs.delete(gateways.kubernetes, service.namespace, f"{jobs.LABEL}={repository.pk}")
             # In nobody's name, so that it also happens when the requester has lost their role.
             options = {"delete_data": True, "skip_backup": True}
             request = partial(service_requests.request_uninstall, service, None, confirm=service.name, **options)

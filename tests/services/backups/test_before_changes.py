@@ -113,9 +113,11 @@ def test_data_is_not_deleted_after_a_backup_that_leaves_a_volume_out(world, serv
     assert world.cell.claims("db") == ["data-db-0", "data-db-1"]
 
 
+@pytest.mark.parametrize("state", ["queued", "running"])
 @pytest.mark.parametrize(("is_cancelled", "left"), [(True, 0), (False, 1)])
-def test_an_uninstall_deletes_the_job_of_a_cancelled_backup(world, service, is_cancelled, left):
+def test_an_uninstall_deletes_the_job_of_a_cancelled_backup(world, service, state, is_cancelled, left):
     backup = actions.request_backup(service, world.owner)
+    Operation.objects.filter(pk=backup.pk).update(state=state)
     meta = job_runs.metadata(service.backup_repositories.get(), "db", "backup", backup.pk)
     world.cell.put(jobs.job(meta, world.cell.jobs[0]))
     if is_cancelled:

@@ -8,7 +8,9 @@ from anywhere.accounts.models import Membership
 from anywhere.clusters.models import Cluster
 from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
-from services.backups.models import VolumeBackup
+from services.backups.models import VolumeBackup, VolumeRepository
+from services.backups.operations import job_runs
+from services.backups.rules import jobs
 from services.core.models import Service
 from services.verification import errors
 from services.verification.rules import trials as rules
@@ -112,6 +114,19 @@ def test_a_cancelled_verification_removes_its_services(world, storage, children)
 
     parent = verify(world, cancel)
     assert (parent.state, parent.error["detail"], results(world)) == ("cancelled", errors.REMOVED, [])
+
+
+def test_a_job_that_starts_during_the_removal_is_deleted(world, storage):
+    started = []
+
+    def start_job(parent):
+        for uninstall in parent.children.filter(kind="uninstall", state__in=ACTIVE):
+            for repository in VolumeRepository.objects.filter(service=uninstall.subject_id):
+                started.append(job_runs.metadata(repository, repository.service.namespace, "drill", parent.pk))
+                world.cell.put(jobs.job(started[-1], world.cell.jobs[0]))
+
+    assert verify(world, start_job).state == "succeeded"
+    assert started and not world.cell.of("Job")
 
 
 def test_the_services_are_removed_when_the_requester_has_lost_their_role(world):
