@@ -22,6 +22,8 @@ _SHORT = re.compile(r"\b(\d+) Insufficient ([\w./-]+)")
 _CLAIM = re.compile(r"unbound immediate PersistentVolumeClaims|persistentvolumeclaim \"[^\"]*\" not found", re.I)
 VOLUME_ELSEWHERE = re.compile(r"volume node affinity conflict|didn't match PersistentVolume's node affinity")
 _VOLUME = re.compile(rf"{VOLUME_ELSEWHERE.pattern}|didn't find available persistent volumes", re.I)
+# The scheduler checks these rules after the volumes, so a node that fails them reaches the pod's volumes.
+_AMONG_PODS = re.compile(r"pods? (anti-)?affinity rules|topology spread")
 _TRANSIENT = re.compile(rf"node\.kubernetes\.io/(not-ready|unreachable)|{CORDONED}|network-unavailable|uninitialized")
 _TAINT = re.compile(r"untolerated taint(?:\(s\))?(?: \{([^}]*)\})?")
 
@@ -76,7 +78,7 @@ def _interpret_message(pod: Raw, message: str, lacks: list[tuple[int, str]], tot
         return known.get(what, "capacity.resource"), f"0/{total} nodes have {free} free", 16
     if "Too many pods" in message:
         return "capacity.pods", f"0/{total} nodes accept one more pod", 16
-    if _VOLUME.search(message):
+    if _VOLUME.search(message) and not _AMONG_PODS.search(message):
         return "placement.volume_elsewhere", f"0/{total} nodes can reach the volume of pod {name}", 17
     if "affinity" in message or "node selector" in message or "topology spread" in message:
         return "placement.rules", f"0/{total} nodes match the placement rules of pod {name}", 17

@@ -102,12 +102,20 @@ def test_a_pull_without_its_secret_gets_a_second_try(world, waiting, monkeypatch
 
 
 @pytest.mark.parametrize("is_leaving", [True, False])
-def test_anti_affinity_is_not_blamed_while_another_pod_shuts_down(world, waiting, is_leaving):
+@pytest.mark.parametrize(
+    "reasons",
+    [
+        "3 node(s) didn't match pod anti-affinity rules",
+        "1 node(s) didn't match pod anti-affinity rules, 2 node(s) didn't match PersistentVolume's node affinity",
+    ],
+)
+def test_anti_affinity_is_not_blamed_while_another_pod_shuts_down(world, waiting, reasons, is_leaving):
     put_pod(world)
-    message = "0/3 nodes are available: 3 node(s) didn't match pod anti-affinity rules."
+    message = f"0/3 nodes are available: {reasons}."
     condition = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "lastTransitionTime": ago(60)}
     status = {"phase": "Pending", "conditions": [{**condition, "message": message}]}
     world.cell.put({**world.cell.objects["v1", "Pod", "db", "db-1"], "status": status})
     leaving = {"deletionTimestamp": ago(-60)} if is_leaving else {}
     world.cell.put({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "former", "namespace": "db", **leaving}})
-    assert (finish(waiting, attempts=1).error["code"] == "placement.rules") != is_leaving
+    code = finish(waiting, attempts=1).error["code"]
+    assert not code.startswith("placement.") if is_leaving else code == "placement.rules"
