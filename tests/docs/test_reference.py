@@ -1,6 +1,7 @@
 """The reference pages match the code: settings and their defaults, roles, and the CLI."""
 
 import ast
+import json
 import re
 
 import yaml
@@ -78,6 +79,23 @@ def test_no_measured_run_lost_anything():
         column = next((head.index(word) for word in ("lost", "failed") if word in head), None)
         lost += [row[column] for row in rows if column]
     assert len(lost) > 80 and set(lost) == {"0"}
+
+
+def conformance_row(file):
+    """Return the row that states a saved result. Scaling out and in share a column."""
+    checks = json.loads(file.read_text())["checks"]
+    cells = [yaml.safe_load(file.with_name("package.yaml").read_text())["title"]]
+    cells += [f"{sum(check[key] or 0 for check in checks):,}" for key in ("acknowledged", "lost")]
+    for names in ("rotate", "pod", "all", "node", "full", "group", "out in", "upgrade", "grow"):
+        passed = [check for check in checks if check["name"] in names.split() and check["outcome"] == "passed"]
+        cells.append(f"{max(check['pause_seconds'] for check in passed):.1f} s" if passed else "–")
+    return f"| {' | '.join(cells)} |"
+
+
+def test_the_conformance_figures_are_those_of_the_saved_results():
+    section = (REFERENCE / "measurements.md").read_text().partition("## The conformance suite")[2].partition("\n## ")[0]
+    _, _, *rows = re.findall(r"^\|.*", section, re.M)
+    assert sorted(rows) == sorted(map(conformance_row, (ROOT / "helm-charts").glob("*/conformance.json")))
 
 
 def test_roles_are_those_that_the_api_asks_for():
