@@ -88,7 +88,7 @@ def package(name: str = "", owner: Provider | None = None, version: str = "1.0.0
 
 
 def defaults_for_new(like: Service, **values: Any) -> None:
-    """Give the version of a service defaults that the service has not got, since it is older."""
+    """Set the default values for new installs of a service's version. The service keeps its own values."""
     Version.objects.filter(pk=like.version_id).update(definition=like.version.definition | {"defaults": values})
 
 

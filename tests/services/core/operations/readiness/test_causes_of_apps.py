@@ -118,4 +118,7 @@ def test_anti_affinity_is_not_blamed_while_another_pod_shuts_down(world, waiting
     leaving = {"deletionTimestamp": ago(-60)} if is_leaving else {}
     world.cell.put({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "former", "namespace": "db", **leaving}})
     code = finish(waiting, attempts=1).error["code"]
-    assert not code.startswith("placement.") if is_leaving else code == "placement.rules"
+    if is_leaving:
+        assert not code.startswith("placement.")
+    else:
+        assert code == "placement.rules"
