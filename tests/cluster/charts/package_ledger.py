@@ -4,8 +4,18 @@ from dataclasses import dataclass
 
 from catalog.rules.values import holds
 from services.verification.rules import ledger
+from tests.cluster.catalogue import ENGINES
 from tests.cluster.charts.release import Release, eventually
+from tests.cluster.charts.sizes import LESS
 from tests.support.bundled import definition_of
+
+IMAGES = ("cassandra", "etcd", "golang", "haproxy", "mariadb", "nats", "nats-box", "rabbitmq")  # of all engines
+PAIRS = [ENGINES[first::4] for first in range(4)]  # the replicated plans do not fit on one machine together
+
+
+def values_for(engine: str) -> dict:
+    """Return the values of a small release that the engine's ledger can write to."""
+    return LESS[engine] | ({"topics": {"declared": [{"name": "ledger"}]}} if engine == "kafka" else {})
 
 
 @dataclass

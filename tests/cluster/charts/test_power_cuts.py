@@ -17,23 +17,21 @@ from kubernetes import client
 from tests.cluster.catalogue import ENGINES
 from tests.cluster.charts import s3_client
 from tests.cluster.charts.ledger import Report, keep
-from tests.cluster.charts.package_ledger import PackageLedger
+from tests.cluster.charts.package_ledger import IMAGES, PAIRS, PackageLedger, values_for
 from tests.cluster.charts.postgresql_client import chart_at
 from tests.cluster.charts.release import Release, eventually
-from tests.cluster.charts.sizes import LESS
 from tests.support.power import IS_KIND, cloud_disks, off
 
 pytestmark = [
     pytest.mark.cluster,
     pytest.mark.release("power-cuts"),
     pytest.mark.alone,
-    pytest.mark.images("cassandra", "etcd", "golang", "haproxy", "mariadb", "nats", "nats-box", "rabbitmq"),
+    pytest.mark.images(*IMAGES),
     pytest.mark.optional,
     pytest.mark.skipif(IS_KIND, reason="the volumes of kind keep what was not synced"),
 ]
 # What an engine may lose by its README: the writes of so many seconds before the cut.
 MAY_LOSE = {("valkey", "small"): 2, ("valkey", "standard"): 2, ("kafka", "standard"): 35}
-PAIRS = 4  # the replicated plans do not fit on one node together
 START_SECONDS = 600
 
 
@@ -99,7 +97,7 @@ def cut_first_starts(releases: list[Release], node: str, since: datetime) -> dat
 
 @pytest.mark.parametrize(
     ("plan", "engines"),
-    [("small", ENGINES), *(("standard", ENGINES[first::PAIRS]) for first in range(PAIRS))],
+    [("small", ENGINES), *(("standard", pair) for pair in PAIRS)],
     ids=lambda part: part if isinstance(part, str) else "+".join(part),
 )
 def test_engines_start_again_with_what_they_have_acknowledged(release, nodes, plan, engines):
@@ -109,9 +107,7 @@ def test_engines_start_again_with_what_they_have_acknowledged(release, nodes, pl
     with ExitStack() as stack:
         since = datetime.now(UTC).replace(microsecond=0)
         for engine, made in zip(engines, releases, strict=True):
-            values = {**LESS[engine], "nodeSelector": {"kubernetes.io/hostname": servers}}
-            if engine == "kafka":
-                values["topics"] = {"declared": [{"name": "ledger"}]}
+            values = {**values_for(engine), "nodeSelector": {"kubernetes.io/hostname": servers}}
             stack.enter_context(made.removed_afterwards())
             answer = made.apply(values, plan)
             assert answer.returncode == 0, answer.stderr

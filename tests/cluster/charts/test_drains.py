@@ -1,0 +1,77 @@
+"""Every engine's replicated plan while the nodes are drained one after another, on volumes that are bound to a zone.
+
+As in a cloud's upgrade, the next drain begins without a look at the service: only its disruption budgets protect it.
+"""
+
+from contextlib import ExitStack, contextmanager, nullcontext
+
+import pytest
+
+from services.verification.rules.ledger import figures
+from tests.cluster.charts.ledger import Report, keep
+from tests.cluster.charts.package_ledger import IMAGES, PAIRS, PackageLedger, values_for
+from tests.cluster.charts.release import SLOW, Release
+from tests.support.power import IS_KIND, cloud_disks
+
+pytestmark = [pytest.mark.cluster, pytest.mark.release("drains"), pytest.mark.alone, pytest.mark.images(*IMAGES)]
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _disks():
+    with nullcontext() if IS_KIND else cloud_disks():
+        yield
+
+
+@contextmanager
+def drained(node: str, releases: list[Release]):
+    """Keep the releases' pods off a node while the block runs. The ledgers stay."""
+    first, names = releases[0], ",".join(release.name for release in releases)
+    options = (f"--pod-selector=app.kubernetes.io/instance in ({names})", "--delete-emptydir-data", "--timeout=5m")
+    try:
+        answer = first.run(first.kubectl, "drain", node, *options)
+        assert answer.returncode == 0, answer.stderr
+        yield
+    finally:
+        first.run(first.kubectl, "uncordon", node).check_returncode()
+
+
+def uids(release: Release) -> set[str]:
+    labels = f"app.kubernetes.io/instance={release.name}"
+    pods = release.api.list_namespaced_pod(release.namespace, label_selector=labels).items
+    return {pod.metadata.uid for pod in pods}
+
+
+@pytest.mark.timeout(SLOW)
+@pytest.mark.parametrize("engines", PAIRS, ids="+".join)
+def test_engines_take_writes_without_each_node_and_lose_none(api, release, engines):
+    nodes = [node.metadata.name for node in api.list_node(label_selector="type!=kwok").items if not node.spec.taints]
+    releases = [release(engine, engine) for engine in engines]
+    ledgers = [PackageLedger(made) for made in releases]
+    with ExitStack() as stack:
+        for made in releases:
+            stack.enter_context(made.removed_afterwards())
+            answer = made.apply(values_for(made.name), "standard")
+            assert answer.returncode == 0, answer.stderr
+        for ledger in ledgers:
+            ledger.release.wait_for_all()
+        for ledger in ledgers:
+            ledger.start(nodes[0])
+        for ledger in ledgers:
+            ledger.wait_for_writes(10)
+        before = {made.name: uids(made) for made in releases}
+
+        for node in nodes:
+            with drained(node, releases):
+                for ledger in ledgers:
+                    ledger.wait_for_writes(10)
+
+        lost = {}
+        for ledger, made in zip(ledgers, releases, strict=True):
+            made.wait_for_all()
+            assert not uids(made) & before[made.name], "a pod was not evicted"
+            ledger.wait_for_writes(10)
+            found = figures(ledger.stop(), (), ledger.read())
+            what = f"{made.name}, standard: each node drained"
+            keep(Report(what, found["acknowledged"], 0, found["lost"], None, found["pause_seconds"]))
+            lost[made.name] = found["lost"]
+        assert lost == dict.fromkeys(engines, 0)
