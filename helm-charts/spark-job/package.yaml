@@ -15,6 +15,9 @@ plans:
   - {name: large, title: Large, summary: "Ten executors, each with eight cores and 32 GiB of memory.", values: plans/large.yaml}
 requires:
   kubernetes: ">=1.29.0-0"
+  unsupported:
+    - cluster: ipv6
+      text: Its drivers and executors find each other by IPv4 addresses.
   downloads:
     - when: {path: connectors.source, equals: download}
       path: connectors.repository

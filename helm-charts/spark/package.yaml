@@ -16,6 +16,9 @@ plans:
   - {name: large, title: Large, summary: "Autoscales from three to ten workers, each with eight cores and 32 GiB of memory.", values: plans/large.yaml}
 requires:
   kubernetes: ">=1.29.0-0"
+  unsupported:
+    - cluster: ipv6
+      text: Its drivers and executors find each other by IPv4 addresses.
   storage: true
   downloads:
     - when: {path: connectors.source, equals: download}

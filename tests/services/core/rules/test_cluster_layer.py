@@ -73,6 +73,7 @@ def test_builds_get_the_mirrors_below_their_own_variables():
     [
         ("cassandra", {}, {}, []),
         ("cassandra", {}, {"ipv6": True}, ["unsupported_cluster"]),
+        *((spark, {}, {"ipv6": True}, ["unsupported_cluster"]) for spark in ("spark", "spark-job", "spark-stream")),
         ("valkey", {}, {"ipv6": True}, ["ipv6"]),
         ("valkey", {"replicas": 3}, {"ipv6": True}, ["unsupported_cluster"]),
         ("registry", {}, {"openshift": True}, ["unsupported_cluster"]),
