@@ -160,10 +160,11 @@ def dns_domain(cluster: Cluster) -> str:
 def facts_of(cluster: Cluster) -> dict[str, Any]:
     """Return what a new service takes from its cluster; empty for a usual cluster without mirrors."""
     seen, domain = cluster.inventory or {}, dns_domain(cluster)
+    may_have_selinux = seen.get("selinux") or ("nodes" in seen and not seen["nodes"])  # hidden, or none has started
     facts = {
         "dns_domain": "" if domain == DEFAULT_DOMAIN else domain,
         "openshift": seen.get("openshift"),
-        "selinux": seen.get("selinux") and not seen.get("openshift"),  # which assigns the levels itself
+        "selinux": may_have_selinux and not seen.get("openshift"),  # which assigns the levels itself
         **{name: _setting(cluster, name) for name in MIRRORS},
     }
     return {name: value for name, value in facts.items() if value}

@@ -7,6 +7,7 @@ import pytest
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import open_cluster
 from anywhere.clusters.models import Cluster
+from anywhere.clusters.selectors import facts_of
 from anywhere.kubernetes import kinds
 from anywhere.operations.models import Operation
 from tests.support.in_process_command import InProcessCommand
@@ -65,3 +66,16 @@ def test_new_services_take_the_settings_and_existing_ones_when_asked(shop, capsy
     shop.install("webapp", "v6", "v6", {"image": {"repository": "a/b", "tag": "1"}, "sleep": {"enabled": True}})
     (failure,) = shop.work()
     assert "IPv6" in failure and not shop.service("v6", "v6").was_ever_applied
+
+
+@pytest.mark.parametrize(
+    ("seen", "has_level"),
+    [
+        ({"nodes": [{}]}, False),
+        ({"nodes": None}, True),  # the credential may not list them
+        ({"nodes": []}, True),  # they start on demand
+        ({"nodes": None, "openshift": True}, False),
+    ],
+)
+def test_pods_get_an_selinux_level_where_no_node_tells_that_they_need_none(seen, has_level):
+    assert ("selinux" in facts_of(Cluster(inventory={"selinux": False, **seen}))) == has_level

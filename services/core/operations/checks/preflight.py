@@ -142,7 +142,8 @@ def _refusals(cluster: Cluster, releases: Sequence[DesiredRelease]) -> list[Find
 
 def _misfits(cluster: Cluster, wanted: DesiredRelease, objects: Sequence[Object]) -> list[Finding]:
     """Return what the cluster's facts say against a new release."""
-    facts = {**facts_of(cluster), "ipv6": (cluster.inventory or {}).get("ip_family") == "IPv6"}
+    seen, facts = cluster.inventory or {}, facts_of(cluster)
+    facts |= {"ipv6": seen.get("ip_family") == "IPv6", "selinux": facts.get("selinux") and seen.get("selinux")}
     return cluster_fit.findings(wanted.version.definition, wanted.merged, objects, facts)
 
 
