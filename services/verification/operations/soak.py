@@ -28,6 +28,7 @@ from services.core.models import Service, Verdict
 from services.core.operations import children
 from services.core.selectors.effective_values import merged_values
 from services.verification import errors
+from services.verification.operations.disturbances import VERDICT_SECONDS
 from services.verification.operations.progress import StepProgress
 from services.verification.operations.suite import RunningCheck, Suite
 from services.verification.rules import soaks
@@ -101,7 +102,10 @@ class Soak(Suite):
 
     # After each step
 
-    def _confirm(self, check: RunningCheck) -> None:
+    def _confirm(self, check: RunningCheck, pause: float) -> None:
+        changes = check.service.sightings.filter(kind="health", at__gte=self._began(check.progress.step))
+        if pause > VERDICT_SECONDS and not changes.exclude(reason=Verdict.HEALTHY).exists():
+            raise errors.other_verdict(Verdict.HEALTHY, f"could not write for {pause:.0f} seconds")
         check.require_verdict(Verdict.HEALTHY, "writes and reads")
         rotations = [login for part in self.parts if (login := self.run.input.get(f"{self.name}-{part}:former"))]
         formers = [replace(check.ledger, purpose=f"former-{n}") for n, _ in enumerate(rotations[-FORMER_LOGINS:])]
@@ -109,6 +113,9 @@ class Soak(Suite):
             former.start(None, entries=_readdressed(login["entries"], login["service"], check.service.name))
         for former in formers:
             self._require_refusal(check, former)
+
+    def _began(self, step: str) -> str:
+        return str(next(one["started_at"] for one in self.run.steps if one["name"] == step))
 
     # The steps
 

@@ -180,7 +180,7 @@ class Suite(Trial):
             if not (found := progress.until("read", compared, READABLE_SECONDS, "Reading the ledger")):
                 raise errors.not_read(problems[0])
             if not found["lost"]:
-                self._confirm(check)
+                self._confirm(check, found["pause_seconds"])
             self.run.add_to_input(**{progress.step: ledger.as_ranges(number for _, number in record)})
             progress.save("figures", found)
         job.delete()
@@ -194,8 +194,8 @@ class Suite(Trial):
         """Return the checks whose numbers the service must have."""
         return [part for part in self.parts if part not in ("restore", "upgrade")]
 
-    def _confirm(self, check: RunningCheck) -> None:
-        """Check what else must hold once the ledger was read."""
+    def _confirm(self, check: RunningCheck, pause: float) -> None:
+        """Check what else must hold once the ledger was read; `pause` is its longest, in seconds."""
 
     def _spans(self) -> list[tuple[int, int]]:
         """Return the first and the last acknowledged number of each check that has ended."""

@@ -178,7 +178,7 @@ class LedgerCell(JobCell):
         if command[-1] == "count" and not is_down:
             first = next(int(one["value"]) for one in spec["containers"][0]["env"] if one["name"] == "FIRST")
             for number in range(first + len(record), first + len(record) + 3):
-                self.seconds += 0.1
+                self.seconds += 100 if "stalls" in self.flaws else 0.1
                 numbers.add(number)
                 record.append(f"{self.seconds:.2f} {number}")
         if "invents" in self.flaws:

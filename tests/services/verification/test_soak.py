@@ -7,6 +7,7 @@ from datetime import timedelta
 
 import pytest
 import yaml
+from django.utils import timezone
 
 from anywhere.kubernetes.objects import name_of
 from anywhere.operations.models import Operation
@@ -132,6 +133,18 @@ class TestRun:
             "report"
         ]
         assert not any(node["spec"]["unschedulable"] for node in world.cell.of("Node"))
+
+    @pytest.mark.parametrize(("told", "state"), [("healthy", "failed"), ("failed", "succeeded")])
+    def test_a_long_pause_fails_a_step_unless_the_portal_has_told_it(self, world, told, state):
+        def watch(world, parent):
+            for service in Service.objects.all():
+                service.sightings.create(kind="health", reason=told, at=timezone.now() + timedelta(minutes=1))
+
+        publish(world, **EVERYTHING)
+        world.cell.flaws = {"stalls"}
+        parent, _ = run_suite(world, watch, soak=1, seed=seed_for("restart"), lose_node=True, publish=False)
+        assert parent.state == state, parent.result["report"]
+        assert ("could not write for 100 seconds" in parent.result["report"]) == (state == "failed")
 
     def test_a_service_from_a_version_without_tls_gets_it_before_its_renewal(self, world):
         def sign(world, parent):
