@@ -20,7 +20,11 @@ from anywhere.lib.times import parse_time
 from services.watcher.object_cache import CachedObjects
 
 EVICTED = "EvictionByEvictionAPI"  # the reason of the condition DisruptionTarget
-AFTER_EVICTION = ("placement.", "capacity.", "storage.in_use_elsewhere")  # the starts of codes
+# The starts of codes. A new node takes pods before its storage and network plugins run.
+AFTER_EVICTION = (
+    "placement.", "capacity.", "storage.in_use_elsewhere", "storage.attach_failed", "storage.mount_failed",
+    "pod.no_sandbox",
+)  # fmt: skip
 
 
 @dataclass

@@ -17,6 +17,7 @@ from django.utils import timezone
 from psycopg2.extras import execute_values  # type: ignore[import-untyped]
 
 from anywhere.kubernetes.health.repeated_probe import is_repeated_probe_failure
+from anywhere.kubernetes.health.scheduling import MAINTENANCE
 from anywhere.kubernetes.health.sentences import without_empty_reason
 from anywhere.kubernetes.release_health.event_causes import count_of, seen_at
 from anywhere.lib import redact
@@ -133,6 +134,7 @@ def write_health(updates: Sequence[HealthUpdate]) -> None:
                 )
         Sighting.objects.bulk_create([_sighting(f) for f in updates if f.verdict_changed])
         Sighting.objects.bulk_create(uptime.readiness(updates))
+        _make_probes_due({f.service for f in updates if f.code == MAINTENANCE})
     if any(update.is_urgent for update in updates):
         transaction.on_commit(changes.notify_streams)
     wake("service", list(known))
@@ -166,14 +168,18 @@ def _sighting(update: HealthUpdate) -> Sighting:
     )
 
 
+def _make_probes_due(services: set[UUID]) -> None:
+    if services:
+        Service.objects.filter(pk__in=services, probe_due_at=None).update(probe_due_at=timezone.now())
+
+
 def write_events(events: Sequence[ServiceEvent]) -> None:
     """Write events as sightings; a repeated event updates the count of its existing row.
 
     A failure of the repeated probe is no sighting: it makes the portal's own probe due, which decides and says why.
     """
-    if suspected := {one.service for one in events if is_repeated_probe_failure(one.event)}:
-        Service.objects.filter(pk__in=suspected, probe_due_at=None).update(probe_due_at=timezone.now())
-        events = [one for one in events if not is_repeated_probe_failure(one.event)]
+    _make_probes_due({one.service for one in events if is_repeated_probe_failure(one.event)})
+    events = [one for one in events if not is_repeated_probe_failure(one.event)]
     if not events:
         return
     newest = {(str(one.service), _uid(one.event)): one for one in events}

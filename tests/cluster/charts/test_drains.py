@@ -4,16 +4,22 @@ As in a cloud's upgrade, the next drain begins without a look at the service: on
 """
 
 from contextlib import ExitStack, contextmanager, nullcontext
+from functools import partial
 
 import pytest
 
+from anywhere.alerts.rules.lifecycle import MIN_DURATION
+from catalog.rules.values import holds
+from services.core.rules.observing import probes
 from services.verification.rules.ledger import figures
 from tests.cluster.charts.ledger import Report, keep
 from tests.cluster.charts.package_ledger import IMAGES, PAIRS, PackageLedger, values_for
-from tests.cluster.charts.release import SLOW, Release
+from tests.cluster.charts.release import SLOW, Release, eventually
+from tests.support.bundled import definition_of
 from tests.support.power import IS_KIND, cloud_disks
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("drains"), pytest.mark.alone, pytest.mark.images(*IMAGES)]
+ALERT_SECONDS = MIN_DURATION.total_seconds()  # a probe that fails for longer pages somebody
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -41,6 +47,26 @@ def uids(release: Release) -> set[str]:
     return {pod.metadata.uid for pod in pods}
 
 
+def probe(release: Release) -> bool:
+    """Return whether the package's probe passes, which the portal runs during a maintenance."""
+    definition, values = definition_of(release.chart.name), release.values()
+    entry = probes.declared(definition, values)
+    parts = [part for part in definition["nodes"] if holds(part, values)]
+    part = next(part for part in parts if entry.get("component") in (None, part["component"]))
+    pod = next(pod for pod in release.staying(part["component"]) if is_ready(pod))
+    place = ("-n", release.namespace, "exec", pod.metadata.name, "-c", entry.get("container", part["container"]))
+    answer = release.run(
+        release.kubectl, *place, "--", *probes.command_of(entry, release.name, release.namespace, values)
+    )
+    if answer.returncode:
+        print(answer.stderr)
+    return answer.returncode == 0
+
+
+def is_ready(pod) -> bool:
+    return any(one.type == "Ready" and one.status == "True" for one in pod.status.conditions or ())
+
+
 @pytest.mark.timeout(SLOW)
 @pytest.mark.parametrize("engines", PAIRS, ids="+".join)
 def test_engines_take_writes_without_each_node_and_lose_none(api, release, engines):
@@ -64,6 +90,8 @@ def test_engines_take_writes_without_each_node_and_lose_none(api, release, engin
             with drained(node, releases):
                 for ledger in ledgers:
                     ledger.wait_for_writes(10)
+                for made in releases:
+                    eventually(partial(probe, made), f"the probe of {made.name} passes without {node}", ALERT_SECONDS)
 
         lost = {}
         for ledger, made in zip(ledgers, releases, strict=True):

@@ -67,7 +67,8 @@ class Scene:
         self.ready[number] = ready
         containers = {"type": "ContainersReady", "status": str(ready or more.get("is_marked", False))}
         conditions = [{"type": "Ready", "status": str(ready)}, containers, *more.get("conditions", ())]
-        status = {"phase": "Running", "conditions": conditions, "containerStatuses": more.get("containers", [])}
+        status = {"phase": more.get("phase", "Running"), "conditions": conditions}
+        status["containerStatuses"] = more.get("containers", [])
         meta = {"uid": f"u{number}", "labels": {LABEL: label} if label else {}, **more.get("meta", {})}
         counts = {"replicas": self.size, "readyReplicas": sum(self.ready.values()), "observedGeneration": 1}
         counts |= {"updatedReplicas": self.size if updated is None else updated}
@@ -203,6 +204,18 @@ def test_nodes_that_are_drained_in_turn_are_in_maintenance(message):
     assert scene.wait(1)[0] == "healthy" and scene.shown.maintenance is None
     assert not {"degraded", "failed"} & {state for _, state in scene.changes} and scene.down <= 2
     assert scene.takeovers == [("db-1 took over from db-0", roles.SWITCHOVER)]
+
+
+@pytest.mark.parametrize("reason", ["FailedAttachVolume", "FailedMount", "FailedCreatePodSandBox"])
+@pytest.mark.parametrize(("is_evicted", "verdict"), [(True, "progressing"), (False, "degraded")])
+def test_an_evicted_pod_may_wait_for_the_plugins_of_a_new_node(reason, is_evicted, verdict):
+    scene = postgresql()
+    if is_evicted:
+        evict(scene, 1)
+    scene.pod(1, ready=False, phase="Pending", meta={"creationTimestamp": scene.now.isoformat()})
+    about = {"involvedObject": {"kind": "Pod", "name": "db-1", "uid": "u1"}, "lastTimestamp": scene.now.isoformat()}
+    put(scene.cache, raw("Event", "e", type="Warning", reason=reason, message="not registered", **about))
+    assert scene.wait(90)[0] == verdict
 
 
 def test_a_maintenance_that_lasts_is_a_problem():

@@ -89,7 +89,7 @@ def _command_failed(kubernetes: KubernetesGateway, service: Service, pod: Object
     failed = ProbeResult(ProbeState.FAILED, lines[-1], name_of(pod), [line[:400] for line in lines[-SHOWN_LINES:]])
     if probes.is_network_problem(failed.message) and (policy := _egress_policy(kubernetes, service.namespace, pod)):
         blocked = f"{policy} may keep {name_of(pod)} from its own Service."
-        return ProbeResult(ProbeState.UNKNOWN, f"{blocked} {failed.message}")
+        return ProbeResult(ProbeState.UNKNOWN, f"{blocked} {failed.message}", may_be_blocked=True)
     return failed
 
 

@@ -1,20 +1,23 @@
 """The problem that the last probe of a service found. The watcher adds it to the health until a probe passes.
 
-A probe is due while there is a problem, and once after each failure of the probe that repeats in the cluster.
+A probe is due while there is a problem, and once after each failure of the probe that repeats in the cluster. It is
+also due during a node's maintenance, since the pod that repeats it may be the one that waits.
 """
 
 from __future__ import annotations
 
 import logging
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.gateways import open_cluster
+from anywhere.kubernetes.health.scheduling import MAINTENANCE
 from anywhere.lib.errors import AppError
 from anywhere.operations.models import ACTIVE
 from services.core.models import Service, ServiceState, Suspension, Verdict
@@ -40,10 +43,10 @@ def _columns(result: ProbeResult, due_at: datetime) -> dict[str, Any]:
 
 def _due() -> QuerySet[Service]:
     rows = Service.objects.filter(
+        Q(verdict__in=(Verdict.HEALTHY, Verdict.DEGRADED, Verdict.FAILED)) | Q(health_code=MAINTENANCE),
         probe_due_at__lte=timezone.now(),
         state=ServiceState.PRESENT,
         suspension=Suspension.NONE,
-        verdict__in=(Verdict.HEALTHY, Verdict.DEGRADED, Verdict.FAILED),
     )
     return rows.exclude(operation__state__in=ACTIVE)
 
@@ -70,7 +73,12 @@ def recheck(service_id: UUID) -> None:
     if is_explained():
         result = ProbeResult(ProbeState.IDLE)
     if not service.probe_verdict:  # its problem, if it has one, is new
-        unchanged.update(**_columns(result, timezone.now() + probes.MIN_RECHECK))
+        if result.may_be_blocked:  # writes that hang look the same, so somebody has to be told
+            result = replace(result, state=ProbeState.WARNING)
+        columns = _columns(result, timezone.now() + probes.MIN_RECHECK)
+        if not result.verdict and unchanged.filter(health_code=MAINTENANCE).exists():
+            columns["probe_due_at"] = timezone.now() + probes.MAINTENANCE_RECHECK
+        unchanged.update(**columns)
     elif result.verdict or result.state == ProbeState.PASSED:
         unchanged.update(**_columns(result, due_at + (timezone.now() - now)))
 

@@ -10,6 +10,7 @@ from enum import StrEnum
 from http import HTTPStatus
 from typing import Any
 
+from anywhere.clusters.rules.access import LABELS
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.health import DEGRADED, FAILED, HEALTHY, Health
 from anywhere.kubernetes.health.scheduling import MAINTENANCE
@@ -24,6 +25,7 @@ NOT_PROBED_EXIT_CODES = (77, 126, 127)  # the command declines; a shell cannot r
 WARNING_EXIT_CODE = 75  # the server works, but its use keeps a client out: it is full, say
 PLUGIN_POLICIES = ("CiliumClusterwideNetworkPolicy", "GlobalNetworkPolicy")  # the second is Calico's
 MIN_RECHECK, MAX_RECHECK = timedelta(seconds=10), timedelta(minutes=2)
+MAINTENANCE_RECHECK = timedelta(seconds=40)  # as often as the probe repeats in the cluster
 QUOTED = 280  # characters of a log's line
 _EXCEPTION = re.compile(r"(Error|Exception)\b|^panic:|\b(ERROR|FATAL|CRITICAL)\b|\[error\]|Invalid HTTP_HOST")
 _END_OF_TRACE = re.compile(r"\s{1,9}(at|from|\.\.\.) |\S{1,300}:\d{1,6}:in |\(See full trace|Node\.js v")
@@ -54,6 +56,7 @@ class ProbeResult:
     pod: str = ""
     lines: Sequence[str] = ()
     is_final: bool = False
+    may_be_blocked: bool = False  # it got no answer, and a network policy could be why
 
     @property
     def verdict(self) -> str:
@@ -125,7 +128,9 @@ def is_network_problem(message: str) -> bool:
 
 
 def restricts_egress(policy: Raw, pod: Raw) -> bool:
-    """Return whether a NetworkPolicy may limit the connections that a pod opens."""
+    """Return whether a NetworkPolicy may keep a pod from its own namespace, which the portal's own never do."""
+    if LABELS.items() <= mapping_at(policy, "metadata", "labels").items():
+        return False
     wanted = mapping_at(policy, "spec", "podSelector", "matchLabels")
     is_selected = wanted.items() <= mapping_at(pod, "metadata", "labels").items()
     return is_selected and "Egress" in (value_at(policy, "spec", "policyTypes") or ())

@@ -11,16 +11,19 @@ from django.utils import timezone
 from anywhere.helm.errors import HelmFailed
 from anywhere.helm.gateway import ReleaseRequest
 from anywhere.kubernetes.errors import Forbidden, Unreachable
+from anywhere.kubernetes.health.scheduling import MAINTENANCE
 from anywhere.kubernetes.responses import Answer
 from anywhere.operations import process_heartbeats
 from anywhere.operations.errors import OperationInProgress
 from anywhere.operations.models import Operation
+from services.cluster_shares.rules import namespace as guest_namespace
 from services.core import errors, tasks
 from services.core.actions import probe_requests, service_requests
 from services.core.models import Service, Sighting
 from services.core.operations.apply import late_success
 from services.core.operations.probing import problems
 from services.watcher import writer
+from services.watcher.health_updates import HealthUpdate
 from tests.services.core.operations.apply.late_finish import finish_late, seen_healthy
 from tests.services.core.operations.conftest import World, due, let_pass, render, work
 from tests.services.core.operations.probing.probes import READ_ONLY, answers, declare
@@ -123,6 +126,30 @@ def test_a_failure_of_the_repeated_probe_makes_the_portal_ask_once(world, code, 
     due_at = Service.objects.get().probe_due_at
     assert due_at <= timezone.now() + timedelta(seconds=10) if found else due_at is None
     assert not Sighting.objects.filter(reason="Unhealthy").exists()
+
+
+def test_a_service_in_maintenance_is_asked_until_that_ends(world):
+    """The pod that repeats the probe may be the one that waits for its node."""
+
+    def ask_when_due() -> None:
+        assert Service.objects.exclude(probe_due_at=None).update(probe_due_at=timezone.now())
+        tasks.probe_again(str(service.pk))
+
+    def seen(verdict: str, code: str) -> None:
+        writer.write_health([HealthUpdate(service.pk, verdict, code, "", timezone.now(), timezone.now(), True)])
+
+    service, operation = world.install()
+    ended(operation)
+    seen("progressing", MAINTENANCE)
+    ask_when_due()
+    assert problem() == ("", "") and problems.services_to_recheck() == []
+    answers(world, 1)
+    ask_when_due()
+    assert problem() == ("failed", READ_ONLY)
+    answers(world, 0)
+    seen("healthy", "")
+    ask_when_due()
+    assert (problem(), Service.objects.get().probe_due_at) == (("", ""), None)
 
 
 def test_a_failed_probe_fails_the_install_until_the_service_works(world):
@@ -243,6 +270,23 @@ def test_a_blocked_connection_is_a_warning_where_the_network_plugin_has_policies
     monkeypatch.setattr(fakes.FakeKubernetes, "api_versions", lambda _: served)
     _, operation = world.install()
     assert ended(operation)[:2] == ("succeeded", "skipped") and "Cilium" in warnings(operation)[0]
+
+
+@pytest.mark.parametrize(
+    ("restrict", "verdict"),
+    [
+        (deny_egress, "degraded"),
+        (lambda world: world.cell.put(guest_namespace.network_policy("db", "guest", (), ())), "failed"),
+    ],
+)
+def test_writes_that_hang_between_operations_are_told_despite_an_egress_policy(world, restrict, verdict):
+    service, operation = world.install()
+    ended(operation)
+    seen_healthy(service)
+    restrict(world)
+    answers(world, 1, "connection timed out")
+    fails_in_the_cluster(service)
+    assert problem()[0] == verdict and problem()[1].endswith("connection timed out")
 
 
 @pytest.mark.parametrize("status", [200, 302, 401, 403, 404])
