@@ -19,13 +19,13 @@ from tests.support.waiting import wait_for
 class Report:
     """The outcome of the writes: counts, and the longest time in seconds without an acknowledged write.
 
-    `lost` and `duplicated` are None when they do not apply. `repeated` counts retried requests and `reconnected` counts
-    connection attempts retried before a request was sent; both are None for a client that does not retry.
+    `failed`, `lost` and `duplicated` are None where they were not counted. `repeated` counts retried requests and
+    `reconnected` connection attempts retried before a request was sent; both are None for a client that does not retry.
     """
 
     what: str
     acknowledged: int
-    failed: int
+    failed: int | None
     lost: int | None
     duplicated: int | None
     longest_pause: float | None

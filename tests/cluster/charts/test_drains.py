@@ -100,6 +100,6 @@ def test_engines_take_writes_without_each_node_and_lose_none(api, release, engin
             ledger.wait_for_writes(10)
             found = figures(ledger.stop(), (), ledger.read())
             what = f"{made.name}, standard: each node drained"
-            keep(Report(what, found["acknowledged"], 0, found["lost"], None, found["pause_seconds"]))
+            keep(Report(what, found["acknowledged"], None, found["lost"], None, found["pause_seconds"]))
             lost[made.name] = found["lost"]
         assert lost == dict.fromkeys(engines, 0)

@@ -130,7 +130,7 @@ def test_engines_start_again_with_what_they_have_acknowledged(release, nodes, pl
             what = f"{engine}, {plan}: a power cut of all servers"
             if lost:
                 what += f", which lost the last {max(lost) - min(lost):.1f} s"
-            keep(Report(what, len(record), 0, len(lost), None, None))
+            keep(Report(what, len(record), None, len(lost), None, None))
             if lost and ((engine, plan) not in MAY_LOSE or min(lost) < cut_began - MAY_LOSE[engine, plan]):
                 too_many[engine] = len(lost)
         assert not too_many
