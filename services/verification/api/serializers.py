@@ -57,9 +57,13 @@ class VerifyClusterIn(In):
         """Refuse options that would have no effect."""
         for option in ("lose_node", "publish", "soak"):
             if attrs.get(option) and not attrs.get("conformance"):
-                raise serializers.ValidationError({option: "It is an option of the conformance suite."})
+                raise serializers.ValidationError(
+                    {option: "It is an option of the conformance suite: add `conformance`."}
+                )
         if "seed" in attrs and "soak" not in attrs:
-            raise serializers.ValidationError({"seed": "It is an option of a soak."})
+            raise serializers.ValidationError(
+                {"seed": "It is an option of a soak: add `soak` with its number of steps."}
+            )
         if attrs.get("publish") and "soak" in attrs:
             raise serializers.ValidationError({"publish": "A soak has no result for the catalogue."})
         if attrs.get("conformance") and not attrs.get("packages"):

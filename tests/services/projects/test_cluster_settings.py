@@ -27,8 +27,10 @@ def registries(service):
 def test_new_services_take_the_settings_and_existing_ones_when_asked(shop, capsys, tmp_path):
     anywhere, old = InProcessCommand(shop.owner, capsys, tmp_path), shop.service("db", "db")
     before, cluster = pods_of(old), shop.cluster.name
-    for field, text in (("image_mirror", "https://a.test"), ("image_mirror", "hub"), ("pypi_mirror", "http://a:b@c")):
+    refused = [("image_mirror", "https://a.test"), ("image_mirror", "hub"), ("pypi_mirror", "http://a:b@c")]
+    for field, text in (*refused, ("dns_domain", "svc.cluster.local")):
         assert shop.call("patch", f"clusters/{shop.cluster.pk}/", {field: text}, 400)["fields"].keys() == {field}
+    assert "has no image mirror" in anywhere(f"catalog downloads postgresql --cluster {cluster}")
     anywhere(f"clusters change {cluster} --image-mirror mirror.test/ --dns-domain k8s.test")
     assert "Image mirror: mirror.test\n" in anywhere(f"clusters show {cluster}")
 
@@ -57,7 +59,7 @@ def test_new_services_take_the_settings_and_existing_ones_when_asked(shop, capsy
 
     listed = anywhere(f"catalog downloads postgresql --cluster {cluster}").splitlines()
     image = before[0]["containers"][0]["image"]
-    assert f"image {image} {image.replace('docker.io', 'mirror.test')}" in listed
+    assert f"image {image} {image.replace('docker.io', 'mirror.test')}" in listed and "Warning" not in listed[0]
     assert any(line.startswith("pypi patroni==") and " sha256:" in line for line in listed)
 
     anywhere(f"clusters refresh {cluster} --no-wait")

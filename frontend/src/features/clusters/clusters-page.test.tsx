@@ -387,8 +387,7 @@ describe('one cluster', () => {
     const calls = answer('patch', 'clusters/c1/', { ...cluster, image_mirror: 'mirror.test' })
     const { user } = open(cluster)
     await choose(user, 'Edit Image mirror')
-    await user.type(await screen.findByRole('textbox', { name: 'Registry' }), 'mirror.test')
-    await user.click(screen.getByRole('button', { name: 'Save' }))
+    await user.type(await screen.findByRole('textbox', { name: 'Registry' }), 'mirror.test{Enter}')
     await waitFor(() => expect(calls[0]?.body).toEqual({ image_mirror: 'mirror.test' }))
   })
   test('its credential is replaced with the context chosen', async () => {

@@ -75,6 +75,9 @@ def downloads(
     client = connected()
     where = {"cluster": client.cluster(cluster)["id"]} if cluster else {}
     found = client.get("catalog/downloads/", package=packages or [], **where)["results"]
+    if cluster and any(download["kind"] == "image" and not download["target"] for download in found):
+        fix = f"anywhere clusters change {cluster} --image-mirror REGISTRY"
+        output.err.print(Text(f"Warning: {cluster} has no image mirror. Set one with: {fix}", "yellow"))
     if output.options.json:
         output.document(found)
         return

@@ -192,7 +192,7 @@ def set_(
     pypi_mirror: Annotated[str | None, typer.Option(help="The URL that they use in place of PyPI.")] = None,
     maven_mirror: Annotated[str | None, typer.Option(help="The same for Maven Central.")] = None,
     dns_domain: Annotated[
-        str | None, typer.Option(help="The suffix of its Service names. Empty: as read from the cluster.")
+        str | None, typer.Option(help="What follows `.svc.` in a Service's name. Empty: as read from the cluster.")
     ] = None,
 ) -> None:
     """Change the settings of a cluster."""

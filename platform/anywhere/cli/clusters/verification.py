@@ -34,7 +34,8 @@ def verify(
         bool, typer.Option("--conformance", help="Run the conformance suite on each package's replicated plan.")
     ] = False,
     soak: Annotated[
-        int | None, typer.Option(metavar="STEPS", help="In place of the suite's checks, so many random transitions.")
+        int | None,
+        typer.Option(metavar="STEPS", help="With --conformance: up to 100 random transitions in place of its checks."),
     ] = None,
     seed: Annotated[int | None, typer.Option(help="Repeat the steps of the soak that had this seed.")] = None,
     lose_node: Annotated[

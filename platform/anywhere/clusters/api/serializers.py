@@ -145,7 +145,7 @@ def is_log_link(value: str) -> None:
 def _index_field(example: str) -> serializers.RegexField:
     return serializers.RegexField(
         r"^https?://[A-Za-z0-9][A-Za-z0-9.:_~/-]*$", required=False, allow_blank=True, max_length=300,
-        error_messages={"invalid": f"Enter a URL without a login, such as {example}."},
+        error_messages={"invalid": f"Begin with https:// or http://, and leave out a login and a query: {example}."},
     )  # fmt: skip
 
 
@@ -164,11 +164,13 @@ class RenameIn(PartialIn):
     )  # fmt: skip
     dns_domain = serializers.RegexField(
         rf"^{DNS_LABEL}(\.{DNS_LABEL})*$", required=False, allow_blank=True, max_length=180,
-        error_messages={"invalid": "Write it in lowercase, such as cluster.local."},
+        error_messages={"invalid": "Write it in lowercase and without a final dot, such as cluster.local."},
     )  # fmt: skip
     image_mirror = serializers.RegexField(
         r"^[a-z0-9][a-z0-9.-]*(:[0-9]{1,5})?(/[a-z0-9][a-z0-9._-]*)*/?$", required=False, allow_blank=True,
-        max_length=253, error_messages={"invalid": "Write it without https://, such as registry.example.org/mirror."},
+        max_length=253, error_messages={
+            "invalid": "Write it in lowercase, without https://, a login or a tag: registry.example.org/mirror.",
+        },
     )  # fmt: skip
     pypi_mirror = _index_field("https://pypi.example.org/simple")
     maven_mirror = _index_field("https://maven.example.org/maven2")
@@ -179,6 +181,12 @@ class RenameIn(PartialIn):
         if text and host != "localhost" and not {".", ":"} & set(host):
             raise serializers.ValidationError("Begin with the registry's full host name, or with its name and port.")
         return text.rstrip("/")
+
+    def validate_dns_domain(self, text: str) -> str:
+        """Refuse the whole suffix of a Service's name, since an installed service keeps its domain."""
+        if text.startswith("svc."):
+            raise serializers.ValidationError(f"Give only what follows svc. in a Service's name: {text[4:]}.")
+        return text
 
     def validate_app_domain(self, text: str) -> str:
         """Return the domain of a wildcard."""

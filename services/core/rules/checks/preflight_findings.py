@@ -473,7 +473,8 @@ def downloads(definition: Mapping[str, Any], values: Mapping[str, Any]) -> list[
         Finding(
             "warning" if find(values, REGISTRY) and address in INDEXES.values() else "note", "preflight.downloads",
             f"Its pods have to reach {address}", one["text"],
-            f"If they cannot, give the cluster a mirror, or set {one['path']}.", one["path"],
+            f"If they cannot, give the cluster {'a' if address in INDEXES.values() else 'another'} mirror, "
+            f"or set {one['path']}.", one["path"],
         )
         for one in in_force(definition.get("requires", {}).get("downloads"), values)
         for address in [find(values, one["path"])]

@@ -27,7 +27,7 @@ const dialogs = {
   dns_domain: {
     title: 'DNS domain',
     label: 'Domain',
-    help: 'The suffix of the names of Services. Empty: as read from the cluster.',
+    help: 'What follows “.svc.” in the name of a Service. Empty: as read from the cluster.',
     placeholder: 'cluster.local',
   },
 }

@@ -1,5 +1,5 @@
 /** A dialog that edits one text field of a cluster. */
-import { type ReactElement, useState } from 'react'
+import { type FormEvent, type ReactElement, useState } from 'react'
 import { asProblem } from '../../../api/client'
 import type { Cluster } from '../../../api/types'
 import { Button } from '../../../components/button'
@@ -27,6 +27,10 @@ export function TextDialog(props: Props): ReactElement {
   const [text, setText] = useState(before)
   const error = save.error ? asProblem(save.error).fields[field]?.join(' ') : undefined
   const id = `cluster-${field.replaceAll('_', '-')}`
+  const submit = (event: FormEvent) => {
+    event.preventDefault()
+    save.mutate(text.trim(), { onSuccess: onClose })
+  }
   return (
     <Dialog
       title={props.title}
@@ -39,14 +43,15 @@ export function TextDialog(props: Props): ReactElement {
             variant="main"
             busy={save.isPending}
             disabled={text.trim() === before || (props.required && text.trim() === '')}
-            onClick={() => save.mutate(text.trim(), { onSuccess: onClose })}
+            type="submit"
+            form={`${id}-form`}
           >
             {props.verb}
           </Button>
         </>
       }
     >
-      <div className={`field${error ? ' err' : ''}`}>
+      <form id={`${id}-form`} className={`field${error ? ' err' : ''}`} onSubmit={submit}>
         <label htmlFor={id}>{props.label}</label>
         <input
           id={id}
@@ -61,7 +66,7 @@ export function TextDialog(props: Props): ReactElement {
         <span className="help break" id={`${id}-help`}>
           {error ?? props.help}
         </span>
-      </div>
+      </form>
       {save.error && !error ? <ProblemPanel problem={save.error} alert /> : null}
     </Dialog>
   )

@@ -18,8 +18,10 @@ export function concernsOf({
   const { backups, failover, failover_plans, has_alert_rules } = management
   const withFailover = plans.filter((plan) => failover_plans.includes(plan.name)).map((plan) => plan.title)
   const scalable = [...new Set(scaling.map((part) => part.title))]
+  const onlyGrowing = scalable.filter((title) => scaling.every((part) => part.title !== title || part.in === 'refused'))
+  const growth = onlyGrowing.length > 0 ? texts.onlyGrows(formatList(onlyGrowing)) : ''
   const ofEngine = capabilities.map(({ title, detail, state }) => ({
-    name: title,
+    name: state === 'partly' ? title + texts.partly : title,
     text: detail,
     isManaged: state !== 'no',
   }))
@@ -32,7 +34,7 @@ export function concernsOf({
     ...(ofEngine.length > 0 ? ofEngine : ofOthers),
     {
       name: 'Scaling',
-      text: scalable.length > 0 ? texts.scaling(formatList(scalable)) : texts.noScaling,
+      text: scalable.length > 0 ? texts.scaling(formatList(scalable)) + growth : texts.noScaling,
       isManaged: scalable.length > 0,
     },
     { name: 'Updates', text: texts.updates, isManaged: true },

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import type { Values } from '../../../api/types'
 import { kubernetesText, needsOf } from './needs'
 import { packageTexts } from './texts'
 
@@ -22,4 +23,13 @@ test('needs are described in words', () => {
 test('downloads are named by their texts', () => {
   const downloads = [{ path: 'patroni.index', text: 'Each server fetches Patroni.' }]
   expect(needsOf({ downloads })[0]).toEqual({ name: 'Downloads', value: 'Each server fetches Patroni.' })
+})
+
+test('an unsupported kind of cluster is named once, and says whether that depends on the values', () => {
+  const when = { path: 'replicas', above: 1 }
+  const unsupported: Values[] = [{ cluster: 'ipv6', when }, { cluster: 'ipv6', when }, { cluster: 'openshift' }]
+  expect(needsOf({ unsupported })[0]).toEqual({
+    name: 'Unsupported',
+    value: 'IPv6, with some plans or settings; OpenShift',
+  })
 })

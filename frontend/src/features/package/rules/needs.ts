@@ -8,8 +8,16 @@ export function kubernetesText(range: string): string {
   return match ? packageTexts.orNewer(`${match[1]}.${match[2]}`) : range.replace(/-0\b/g, '')
 }
 
+/** The kinds of cluster, each once. An entry with a condition holds only for some values. */
+function unsupportedText(entries: { cluster: string; when?: unknown }[]): string {
+  const kinds = [...new Set(entries.map((entry) => entry.cluster))]
+  const isAlways = (kind: string) => entries.some((entry) => entry.cluster === kind && !entry.when)
+  return kinds.map((kind) => packageTexts.unsupported(kind, isAlways(kind))).join('; ')
+}
+
 function textOf(key: string, value: unknown): string {
   if (!Array.isArray(value)) return value === true ? 'needed' : String(value)
+  if (key === 'unsupported') return unsupportedText(value)
   return key === 'downloads' ? value.map((each) => each.text).join(' ') : value.join(', ')
 }
 

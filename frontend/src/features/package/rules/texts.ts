@@ -1,6 +1,8 @@
 /** UI strings for the package page. */
 import { count } from '../../../lib/format'
 
+const clusterKinds: Record<string, string> = { ipv6: 'IPv6', openshift: 'OpenShift' }
+
 export const packageTexts = {
   notChecked: 'Not checked yet:',
   optional: 'optional',
@@ -10,6 +12,8 @@ export const packageTexts = {
   orNewer: (version: string) => `${version} or newer`,
   storage: 'Storage',
   storageClass: 'a storage class',
+  unsupported: (kind: string, isAlways: boolean) =>
+    `${clusterKinds[kind] ?? kind}${isAlways ? '' : ', with some plans or settings'}`,
   permissions: 'Permissions',
   oneNamespace: 'one namespace',
   fits: 'fits',
@@ -30,6 +34,8 @@ export const managementTexts = {
     none: () => 'The package declares none.',
   },
   scaling: (components: string) => `${components}: you choose how many.`,
+  onlyGrows: (components: string) => ` ${components} can only be added.`,
+  partly: ' (partly)',
   noScaling: 'The package declares none.',
   ownAlerts: 'When it is unhealthy and, on a cluster with monitoring, by the package’s own rules.',
   healthAlerts: 'When it is unhealthy.',
