@@ -164,7 +164,7 @@ class RenameIn(PartialIn):
     )  # fmt: skip
     dns_domain = serializers.RegexField(
         rf"^{DNS_LABEL}(\.{DNS_LABEL})*$", required=False, allow_blank=True, max_length=180,
-        error_messages={"invalid": "Write it in lowercase and without a final dot, such as cluster.local."},
+        error_messages={"invalid": "Write it like cluster.local, in lowercase and without a final dot."},
     )  # fmt: skip
     image_mirror = serializers.RegexField(
         r"^[a-z0-9][a-z0-9.-]*(:[0-9]{1,5})?(/[a-z0-9][a-z0-9._-]*)*/?$", required=False, allow_blank=True,
@@ -185,7 +185,7 @@ class RenameIn(PartialIn):
     def validate_dns_domain(self, text: str) -> str:
         """Refuse the whole suffix of a Service's name, since an installed service keeps its domain."""
         if text.startswith("svc."):
-            raise serializers.ValidationError(f"Give only what follows svc. in a Service's name: {text[4:]}.")
+            raise serializers.ValidationError(f"Give only {text[4:]}, which follows svc. in a Service's name.")
         return text
 
     def validate_app_domain(self, text: str) -> str:
