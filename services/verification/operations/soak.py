@@ -209,6 +209,8 @@ class Soak(Suite):
             return str(reason)
 
         def replaced() -> None:
+            if len(self._begun("out")) > len(self._begun("in")):  # a cluster need not have room for two of that size
+                self._delegate(step, partial(service_requests.request_suspend, source, self.user), "suspend", name)
             self.restore_copy(step, source, f"{self.name}-r{len(self._begun('restore'))}")
             self.uninstall(step, source)
 

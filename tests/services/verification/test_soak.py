@@ -146,6 +146,14 @@ class TestRun:
         assert parent.state == state, parent.result["report"]
         assert ("could not write for 100 seconds" in parent.result["report"]) == (state == "failed")
 
+    @pytest.mark.parametrize(("first", "kinds"), [("out", ["suspend", "install"]), ("pod", ["install"])])
+    def test_a_service_that_is_scaled_out_makes_room_for_its_copy(self, world, storage, first, kinds):
+        publish(world, **EVERYTHING)
+        parent, _ = run_suite(world, soak=2, seed=seed_for(first, "restore"), lose_node=True, publish=False)
+        assert parent.state == "succeeded", parent.result["report"]
+        made = parent.children.filter(kind__in=("suspend", "install")).order_by("created_at")
+        assert [child.kind for child in made][1:] == kinds
+
     def test_a_service_from_a_version_without_tls_gets_it_before_its_renewal(self, world):
         def sign(world, parent):
             for service in Service.objects.filter(values__tls__enabled=True):
