@@ -374,6 +374,11 @@ class Release:
             process.wait(10)
 
 
+def is_ready(pod: client.V1Pod) -> bool:
+    """Return whether a pod is ready."""
+    return any(each.type == "Ready" and each.status == "True" for each in pod.status.conditions or [])
+
+
 def internal(node: client.V1Node) -> str:
     """Return the InternalIP address of a node."""
     return next(each.address for each in node.status.addresses if each.type == "InternalIP")

@@ -1,6 +1,6 @@
 """Every engine's replicated plan while the nodes are drained one after another, on volumes that are bound to a zone.
 
-As in a cloud's upgrade, the next drain begins without a look at the service: only its disruption budgets protect it.
+As in a cloud's upgrade, the next drain does not wait for the evicted pods to return: only the disruption budgets do.
 """
 
 from contextlib import ExitStack, contextmanager, nullcontext
@@ -14,7 +14,7 @@ from services.core.rules.observing import probes
 from services.verification.rules.ledger import figures
 from tests.cluster.charts.ledger import Report, keep
 from tests.cluster.charts.package_ledger import IMAGES, PAIRS, PackageLedger, values_for
-from tests.cluster.charts.release import SLOW, Release, eventually
+from tests.cluster.charts.release import SLOW, Release, eventually, is_ready
 from tests.support.bundled import definition_of
 from tests.support.power import IS_KIND, cloud_disks
 
@@ -61,10 +61,6 @@ def probe(release: Release) -> bool:
     if answer.returncode:
         print(answer.stderr)
     return answer.returncode == 0
-
-
-def is_ready(pod) -> bool:
-    return any(one.type == "Ready" and one.status == "True" for one in pod.status.conditions or ())
 
 
 @pytest.mark.timeout(SLOW)

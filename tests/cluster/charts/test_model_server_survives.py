@@ -11,7 +11,7 @@ from kubernetes import client
 
 from tests.cluster.charts import model_client
 from tests.cluster.charts.model_client import IMAGE, MODEL, REQUEST, Client, deployment
-from tests.cluster.charts.release import Release, eventually
+from tests.cluster.charts.release import Release, eventually, is_ready
 
 pytestmark = [
     pytest.mark.cluster,
@@ -96,11 +96,6 @@ def alive(models: Release, node: str) -> bool:
 def told(asked: Client, what: str, seconds: float | None) -> None:
     """Record the report and assert that no request failed. `seconds` is None if no pod ever became unhealthy."""
     assert asked.report(what, seconds).failed == 0, asked.failures[:3]
-
-
-def is_ready(pod: client.V1Pod) -> bool:
-    """Return whether a pod is ready."""
-    return any(each.type == "Ready" and each.status == "True" for each in pod.status.conditions or [])
 
 
 def replaced(models: Release, pod: str, part: str = "server") -> float:
