@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from typing import Any
 
 import pytest
@@ -62,14 +63,19 @@ def test_a_deployment_rolls_pod_by_pod(practice: Session) -> None:
 
 
 def test_pods_pass_through_every_state(practice: Session) -> None:
-    practice.configure(ready_seconds=1.5)
-    practice.make(
-        f"{CORE}/pods", {"metadata": {"name": "a"}, "spec": {"containers": [{"name": "m", "image": "nginx"}]}}
-    )
-    wait_for(lambda: waiting(practice).get("reason") == "ContainerCreating")
-    running = wait_for(lambda: practice.pods()[0]["status"]["phase"] == "Running" and practice.pods()[0])
-    assert {c["type"]: c["status"] for c in running["status"]["conditions"]}["Ready"] == "False"
-    wait_for(lambda: practice.pods()[0]["status"]["containerStatuses"][0]["ready"])
+    states = []
+    with practice.open("GET", f"{CORE}/pods?watch=true") as events:
+        practice.make(
+            f"{CORE}/pods", {"metadata": {"name": "a"}, "spec": {"containers": [{"name": "m", "image": "nginx"}]}}
+        )
+        while ("Running", None, "True") not in states:
+            status = json.loads(events.readline())["object"]["status"]
+            reason = status.get("containerStatuses", [{}])[0].get("state", {}).get("waiting", {}).get("reason")
+            conditions = {c["type"]: c["status"] for c in status.get("conditions", [])}
+            states.append((status["phase"], reason, conditions.get("Ready")))
+    assert list(dict.fromkeys(states))[-3:] == [
+        ("Pending", "ContainerCreating", "False"), ("Running", None, "False"), ("Running", None, "True"),
+    ]  # fmt: skip
     told = {e["reason"] for e in practice.get(f"{CORE}/events")["items"]}
     assert told == {"Scheduled", "Pulling", "Pulled", "Created", "Started"}
     assert (

@@ -181,7 +181,7 @@ class LogReader:
     async def _after_crash(self, one: Container) -> Container | None:
         """Wait for the updated status of a container whose previous log is gone; return None if it does not change.
 
-        A node removes that log when the next run ends, shortly before the pod's status shows it.
+        When the next run ends, a node removes that log or answers with the next, before the pod's status shows it.
         """
         for _ in range(int(STATUS_SECONDS)):
             await asyncio.sleep(1)
@@ -231,7 +231,7 @@ class LogReader:
             raise
         if lines := log.end():
             yield lines
-        if log.is_removed:
+        if log.is_removed or (log.is_of_later_run and self.wanted.previous):
             raise errors.log_removed()
 
     async def _has_newer_line(self, log: Log) -> bool:

@@ -47,11 +47,16 @@ class Node:
         self.answered += 1
 
 
+def reader_of(node: Any, wanted: LogRequest) -> LogReader:
+    target: Any = SimpleNamespace(service=SimpleNamespace(namespace="shop"), secrets=())
+    reader = LogReader(node, target, wanted)
+    reader.pods = node
+    return reader
+
+
 async def test_the_last_line_is_read_from_the_previous_log_when_the_next_run_took_its_place() -> None:
     node, shown, gaps = Node(), [], []
-    target: Any = SimpleNamespace(service=SimpleNamespace(namespace="shop"), secrets=())
-    reader = LogReader(node, target, LogRequest())  # type: ignore[arg-type]
-    reader.pods = node  # type: ignore[assignment]
+    reader = reader_of(node, LogRequest())
 
     async def read() -> None:
         async for batch in reader.read():
@@ -73,3 +78,19 @@ async def test_the_last_line_is_read_from_the_previous_log_when_the_next_run_too
         await asyncio.wait([reading])
     assert shown == [("first", "starting"), ("first", "failed"), ("second", "starting again")]
     assert not gaps
+
+
+@pytest.mark.parametrize("is_restarted", [True, False])
+async def test_the_last_output_is_found_when_the_container_ends_again_before_the_request(is_restarted: bool) -> None:
+    """The status names the first run, but the node has gone on and answers with the second."""
+    statuses = [ContainerRun("first", ENDED, is_restarted), ContainerRun("second", "2126-01-31T12:00:13", True)]
+    second = [b"2126-01-31T12:00:12.500000000Z failed again\n"]
+
+    class LaterNode(Node):
+        async def read(self) -> None:
+            self.containers = {("web-0", "web"): Container("web-0", "web", "waiting", previous=statuses.pop(0))}
+
+    node = LaterNode()
+    node.logs = {True: second, False: second}
+    batches = [batch async for batch in reader_of(node, LogRequest(previous=True)).read()]
+    assert [(line.source.run, line.text) for batch in batches for line in batch.lines] == [("second", "failed again")]

@@ -79,13 +79,15 @@ def test_a_crash_loop_is_seen_and_so_is_its_end(
 def test_a_pod_that_is_killed_is_noticed_and_replaced(
     place: Callable[..., Place], chart: Path, watch: Callable[..., Running], until: Until
 ) -> None:
-    here = place(ready_seconds=1.5)
+    here = place()
     service = here.install("shop", chart)
     watch()
     until(service, "healthy")
     pod = here.session.pods("shop")[0]["metadata"]["name"]
+    here.session.configure(ready_seconds=3600)  # the new pod waits until the test has seen it wait
     here.session.call("DELETE", f"/api/v1/namespaces/shop/pods/{pod}")
     until(service, "progressing")
+    here.session.configure(ready_seconds=0)
     until(service, "healthy")
     assert pod not in json.dumps(service.objects_seen)
 
