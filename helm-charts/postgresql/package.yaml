@@ -336,6 +336,15 @@ costs:
 conformance:
   plan: standard
   values: {resources: {cpu: 100m, memory: 512Mi}, persistence: {size: 1Gi}}
+  leftovers:
+    container: postgresql
+    command:
+      - bash
+      - -c
+      - |
+        . /etc/postgresql/conf/servers.sh
+        own "SELECT 'slot ' || slot_name FROM pg_replication_slots
+          WHERE (substring(slot_name FROM '_([0-9]{1,2})\$')::int < $(cat $settings/replicas)) IS NOT TRUE"
   ledger:
     write: |
       PGPASSWORD=$(cat /binding/password) PGCONNECT_TIMEOUT=2 psql -XAtq -h "$(cat /binding/host)" -U "$(cat /binding/username)" \

@@ -1,5 +1,5 @@
 #!/bin/sh
-# restic.sh backup PATH… | restore SNAPSHOT | drill SNAPSHOT | list. The volume is at /data. rules/reports.py reads the output.
+# restic.sh backup PATH… | restore SNAPSHOT | drill SNAPSHOT | list | locks. The volume is at /data. rules/reports.py reads the output.
 # restic.sh export | import SNAPSHOT | count SNAPSHOT do the same with a stream from or to hook.sh.
 # shellcheck disable=SC3040  # BusyBox has pipefail
 set -eu -o pipefail
@@ -58,6 +58,7 @@ case $status:$action in
 esac
 list() { restic snapshots --no-lock --json | jq -r '.[] | "snapshot \(.id) \(.time) \(.summary.total_bytes_processed // 0)"'; }
 [ "$action" != list ] || { list; exit; }
+[ "$action" != locks ] || { restic -q list locks --no-lock | sed 's/^/lock /'; exit; }
 restic -q unlock  # those of killed jobs
 
 case $action in

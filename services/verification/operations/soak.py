@@ -28,6 +28,7 @@ from services.core.models import Service, Verdict
 from services.core.operations import children
 from services.core.selectors.effective_values import merged_values
 from services.verification import errors
+from services.verification.operations import inner_leftovers
 from services.verification.operations.disturbances import VERDICT_SECONDS
 from services.verification.operations.progress import StepProgress
 from services.verification.operations.suite import RunningCheck, Suite
@@ -73,7 +74,7 @@ class Soak(Suite):
     def _method(self, part: str) -> Callable[[str], str]:
         own = {
             "switch": self._switch, "renew": self._renew, "restart": self._restart, "suspend": self._suspend,
-            "drain": self._drain, "leftovers": self._leftovers,
+            "drain": self._drain, "inside": self._inside, "leftovers": self._leftovers,
         }  # fmt: skip
         return own.get(name := soaks.transition_of(part)) or super()._method(name)
 
@@ -212,6 +213,9 @@ class Soak(Suite):
             if len(self._begun("out")) > len(self._begun("in")):  # a cluster need not have room for two of that size
                 self._delegate(step, partial(service_requests.request_suspend, source, self.user), "suspend", name)
             self.restore_copy(step, source, f"{self.name}-r{len(self._begun('restore'))}")
+            with self._at(step) as check:
+                if locks := progress.once("locks", lambda: inner_leftovers.in_storage(replace(check, service=source))):
+                    raise errors.left_over(locks)
             self.uninstall(step, source)
 
         progress.once("replaced", replaced)
@@ -243,6 +247,12 @@ class Soak(Suite):
                 return str(reason)
             node = check.leader()[2]
             return self._measure(check, lambda: take_away(check, node), not_on=node)
+
+    def _inside(self, step: str) -> str:
+        with self._at(step) as check:
+            if names := [*inner_leftovers.in_servers(check), *inner_leftovers.in_storage(check)]:
+                raise errors.left_over(names)
+        return ""
 
     def _leftovers(self, step: str) -> str:
         """Fail if the namespace has anything of the soak, or an operation still locks one of its services.

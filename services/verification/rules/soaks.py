@@ -23,6 +23,7 @@ TITLES = {
     "suspend": "Suspend and resume",
     "restore": "Go on with a restored copy",
     "drain": "Drain a node",
+    "inside": "Look for leftovers in the servers and the backup storage",
     "remove": "Remove",
     "leftovers": "Look for leftovers",
 }
@@ -52,7 +53,7 @@ def transitions(definition: Mapping[str, Any], values: Mapping[str, Any], *, has
 def parts(possible: Sequence[str], steps: int, seed: int) -> list[str]:
     """Return the parts of a soak, such as "3-rotate". A longer one with the same seed begins with the same steps."""
     drawn = [f"{number}-{name}" for number, name in enumerate(islice(_drawn(possible, seed), steps), 1)]
-    return ["install", "upgrade", *drawn, "remove", "leftovers"]
+    return ["install", "upgrade", *drawn, "inside", "remove", "leftovers"]
 
 
 def _drawn(possible: Sequence[str], seed: int) -> Iterator[str]:

@@ -173,7 +173,7 @@ def test_a_bundled_engine_survives_a_soak(aw, api, kubectl, disks, power, index,
     ended = verify(aw, kubectl, engine, *options, seconds=SOAK_SECONDS)
     assert ended["state"] == "succeeded", ended["error"]
     (soak,) = ended["result"]["soak"]
-    assert (soak["seed"], len(soak["steps"])) == (seed, count + 4)
+    assert (soak["seed"], len(soak["steps"])) == (seed, count + 5)
     reasons = {step["detail"] for step in soak["steps"]} - {"", errors.SHARED_NODE}
     assert reasons == (set() if has_previous else {errors.NO_PREVIOUS})
 

@@ -153,6 +153,9 @@ class LedgerCell(JobCell):
             return self._crash(namespace, pod, command[4])
         if "volume.sh" in command:
             return SimulatedResult(output=[(STDOUT, self._on_volume(command[4]))])
+        if "leftovers" in command:
+            printed = [(STDOUT, "slot server_3\n")] if "keeps-slot" in self.flaws else []
+            return SimulatedResult(2 if "mute-leftovers" in self.flaws else 0, output=printed)
         if "ledger.sh" not in command:
             return SimulatedResult(output=[(STDOUT, "leader\n" if pod.endswith("-1") else "follower\n")])
         spec, record = self.objects["v1", "Pod", namespace, pod]["spec"], self.records[pod]

@@ -18,6 +18,7 @@ from services.verification.rules import soaks
 from tests.services.core.operations.conftest import VALUES, let_pass, world
 from tests.services.verification.ledgers import (
     EVERYTHING,
+    SUITE,
     _short_waits,
     cell,
     follow_requests,
@@ -53,7 +54,7 @@ SWITCH = {
 
 
 def drawn(possible, steps, seed):
-    return [soaks.transition_of(part) for part in soaks.parts(possible, steps, seed)[2:-2]]
+    return [soaks.transition_of(part) for part in soaks.parts(possible, steps, seed)[2:-3]]
 
 
 def test_a_seed_always_gives_the_same_steps():
@@ -194,6 +195,26 @@ class TestRun:
         publish(world, **EVERYTHING)
         parent, _ = run_suite(world, litter, soak=1, seed=seed_for("suspend"), lose_node=True, publish=False)
         assert f"Objects are left over. {kind} litter. [conformance.left_over]" in parent.error["detail"]
+
+    @pytest.mark.parametrize(
+        ("flaw", "line"), [("keeps-slot", "slot server_3"), ("mute-leftovers", "It ended with exit code 2"), ("", "")]
+    )
+    def test_what_is_left_in_a_server_fails_it(self, world, flaw, line):
+        leftovers = {"container": "main", "command": ["leftovers"]}
+        publish(world, **EVERYTHING, conformance=SUITE | {"leftovers": leftovers})
+        world.cell.flaws = {flaw}
+        parent, _ = run_suite(world, soak=1, seed=seed_for("restart"), lose_node=True, publish=False)
+        assert parent.state == ("failed" if flaw else "succeeded"), parent.result["report"]
+        assert not flaw or f"-2: {line}" in parent.error["detail"]
+
+    @pytest.mark.parametrize(("step", "failing"), [("backup", "inside"), ("restore", "restore")])
+    def test_a_lock_in_the_backup_storage_fails_it(self, world, storage, step, failing):
+        publish(world, **EVERYTHING)
+        world.cell.output = [*world.cell.output, "lock 5d2f"]
+        parent, _ = run_suite(world, soak=1, seed=seed_for(step), lose_node=True, publish=False)
+        assert [one["name"] for one in parent.result["soak"][0]["steps"] if one["outcome"] == "failed"] == [failing]
+        assert "-0: lock 5d2f" in parent.error["detail"]
+        assert not Service.objects.filter(state="present")
 
     def test_an_operation_that_still_locks_a_removed_service_fails_it(self, world):
         def lock(world, parent):
