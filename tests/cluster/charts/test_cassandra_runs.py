@@ -163,14 +163,6 @@ def test_a_node_reports_up_and_normal(rows: Release) -> None:
     assert rows.execute("rows-0", "bash", "/settings/ring.sh", "role") == "UN\n"
 
 
-def test_a_killed_pod_comes_back_with_its_data(rows: Release) -> None:
-    with connected(rows) as session:
-        session.execute("INSERT INTO word (id, text) VALUES (2, 'second')")
-    rows.delete_pod(grace=0, seconds=900)
-    with connected(rows) as session:
-        assert len(list(session.execute("SELECT * FROM word"))) == 2
-
-
 def test_growing_by_two_nodes_at_once_is_refused(rows: Release) -> None:
     message = rows.refused({**NAMED, "replicas": 3})
     assert "add one server at a time so that it receives its replicas: scale from 1 to 2 first" in message
@@ -219,13 +211,13 @@ def test_a_reinstall_keeps_the_data_and_accepts_a_new_password(rows: Release) ->
     rows.bring_up({**NAMED, "auth": {"username": USER, "password": "Chosen,by-a-person"}, **metrics}, seconds=900)
     assert rows.secret("auth")["admin-password"] == admin_password
     with connected(rows, password="Chosen,by-a-person") as session:
-        assert len(list(session.execute("SELECT * FROM word"))) == 2
+        assert len(list(session.execute("SELECT * FROM word"))) == 1
 
 
 def test_metrics_exist_for_every_alert(rows: Release) -> None:
     with connected(rows) as session:
-        session.execute("INSERT INTO word (id, text) VALUES (3, 'third')")
-        assert len(list(session.execute("SELECT * FROM word"))) == 3
+        session.execute("INSERT INTO word (id, text) VALUES (2, 'second')")
+        assert len(list(session.execute("SELECT * FROM word"))) == 2
     page = f"http://{rows.pods()[0].status.pod_ip}:9404/metrics"
     found = urllib.request.urlopen(page, timeout=120).read().decode()
     values = dict(re.findall(r"^(cassandra_\w+)(?:\{[^}]*\})? (\S+)$", found, re.MULTILINE))

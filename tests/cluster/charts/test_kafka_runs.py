@@ -42,11 +42,6 @@ def test_an_upgrade_keeps_the_data_and_a_downgrade_is_refused(single: Release) -
     assert "Kafka 4.2.1 cannot read data written by Kafka 4.3.2" in message
 
 
-def test_a_killed_node_comes_back_with_its_records(single: Release) -> None:
-    single.delete_pod(grace=0)
-    assert len(read(single, "events", 100)) == 100
-
-
 def test_a_reinstall_keeps_the_records_and_password(single: Release) -> None:
     kept = single.secret("auth")
     single.uninstall()

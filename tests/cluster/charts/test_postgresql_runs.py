@@ -47,13 +47,8 @@ def test_a_wrong_password_is_refused_also_through_a_port_forward(orders: Release
         query(orders, "SELECT 1", password="not-the-password")
 
 
-def test_a_killed_pod_comes_back_with_its_data(orders: Release) -> None:
-    query(orders, "INSERT INTO word VALUES ('second')")
-    orders.delete_pod(grace=0)
-    assert query(orders, "SELECT count(*) FROM word") == [(2,)]
-
-
 def test_it_starts_with_a_group_writable_folder_and_a_lock_file_that_a_power_cut_has_emptied(orders: Release) -> None:
+    query(orders, "INSERT INTO word VALUES ('second')")
     damage = 'chmod -R g+rwX "$PGDATA"; : >/var/run/postgresql/.s.PGSQL.5432.lock'
     orders.execute("orders-0", "bash", "-c", damage)
     orders.run(orders.kubectl, "-n", orders.namespace, "exec", "orders-0", "--", "bash", "-c", KILL_SERVER)

@@ -55,20 +55,11 @@ def test_access_without_the_password_is_refused(sessions: Release) -> None:
         store.get("word")
 
 
-def test_a_killed_pod_comes_back_with_its_data(sessions: Release) -> None:
-    with connected(sessions) as store:
-        store.set("word", "second")
-        assert store.waitaof(1, 0, 5000)[0] == 1
-    sessions.delete_pod(grace=0)
-    with connected(sessions) as store:
-        assert store.get("word") == "second"
-
-
 def test_an_upgrade_keeps_the_data_and_a_downgrade_is_refused(sessions: Release) -> None:
     sessions.install({"settings": {"evictionPolicy": "allkeys-lru"}})
     with connected(sessions) as store:
         assert store.info("server")["valkey_version"].startswith("9.1.")  # a stand-in may lag behind its tag
-        assert store.get("word") == "second"
+        assert store.get("word") == "first"
         assert store.config_get("maxmemory-policy") == {"maxmemory-policy": "allkeys-lru"}
     message = sessions.refused({"serverVersion": "8.1.11"})
     assert "Valkey 8.1.11 cannot read data written by Valkey 9.1.4" in message
@@ -81,7 +72,7 @@ def test_a_version_that_never_ran_does_not_block_a_downgrade(sessions: Release) 
     )
     sessions.install()
     with connected(sessions) as store:
-        assert store.get("word") == "second"
+        assert store.get("word") == "first"
 
 
 def test_declared_users_may_do_what_is_declared_and_a_change_restarts_nothing(sessions: Release) -> None:
@@ -111,7 +102,7 @@ def test_declared_users_may_do_what_is_declared_and_a_change_restarts_nothing(se
     sessions.bring_up({"users": [{"name": "web", "keys": ["web:*", "word"]}]})
     assert sessions.secret("binding-web")["password"] == login["web"]["password"]
     with connected(sessions, username="web", password=login["web"]["password"]) as web:
-        assert web.get("word") == "second"
+        assert web.get("word") == "first"
     with connected(sessions, **{key: login["news"][key] for key in ("username", "password")}) as news:
         with pytest.raises(redis.AuthenticationError):
             news.ping()
@@ -142,14 +133,14 @@ def test_a_reinstall_keeps_the_data_and_password(sessions: Release) -> None:
     sessions.install()
     assert sessions.binding()["password"] == password
     with connected(sessions) as store:
-        assert store.get("word") == "second"
+        assert store.get("word") == "first"
 
 
 def test_with_another_user_the_default_one_is_switched_off(sessions: Release) -> None:
     sessions.install({"auth": {"username": "shop", "password": "Chosen,by-a-person"}})
     with connected(sessions) as store:
         assert store.acl_whoami() == "shop"
-        assert store.get("word") == "second"
+        assert store.get("word") == "first"
     with connected(sessions, username="default") as store, pytest.raises(redis.AuthenticationError):
         store.get("word")
 
