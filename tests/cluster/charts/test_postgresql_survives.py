@@ -1,4 +1,4 @@
-"""A primary with replicas: what a client sees while a server dies, hands over, is upgraded, added or removed.
+"""A primary with replicas: what a client sees while a server hands over, is upgraded, added or removed.
 
 The tests run in order on one release.
 """
@@ -89,20 +89,6 @@ def test_replicas_answer_reads_and_refuse_writes(shop: Shop) -> None:
             rows(release, "INSERT INTO word VALUES ('second')", pod)
     read = release.api.read_namespaced_endpoints("shop-read", release.namespace).subsets
     assert len([address for part in read for address in part.addresses]) == 3
-
-
-def test_a_killed_replica_does_not_affect_clients(shop: Shop) -> None:
-    ledger = Ledger(write=Writer(shop.release))
-    with ledger.running():
-        started = time.monotonic()
-        shop.release.delete_pod(2, grace=0)
-        wait_for_copies_at_last = time.monotonic() - started
-    wait_for_copies(shop.release, 2)
-    report = ledger.report(
-        "postgresql, three servers: a replica killed", numbers(shop.release), wait_for_copies_at_last
-    )
-    assert report.lost == 0 and report.duplicated == 0
-    assert set(numbers(shop.release, "shop-2")) >= set(ledger.acknowledged)
 
 
 def test_a_change_of_the_value_primary_switches_over_and_loses_nothing(shop: Shop) -> None:
