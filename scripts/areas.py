@@ -32,7 +32,7 @@ AREAS = {
     "rabbitmq-soak": "RabbitMQ through random transitions",
     "object-store-soak": "The object store through random transitions",
     "power-cuts": "Power cuts of every engine, on disks that lose what was not synced",
-    "drains": "Every engine's replicated plan, while the nodes are drained one after another",
+    "drains": "Every engine's replicated plan, while the nodes are drained and replaced one after another",
     "lifecycle": "From install to uninstall by each interface, with third-party charts, stacks and sets",
     "access": "Users, TLS, rotation, consoles, forwards, domains and the pages of services",
     "builds": "Builds, deployments, previews, and the daily work on an app",

@@ -1,9 +1,9 @@
-"""Every engine's replicated plan while the nodes are drained one after another, on volumes that are bound to a zone.
+"""Every engine's replicated plan while the nodes are drained and replaced in turn, on volumes that are bound to a zone.
 
 As in a cloud's upgrade, the next drain does not wait for the evicted pods to return: only the disruption budgets do.
 """
 
-from contextlib import ExitStack, contextmanager, nullcontext
+from contextlib import ExitStack, nullcontext
 from functools import partial
 
 import pytest
@@ -15,6 +15,7 @@ from services.verification.rules.ledger import figures
 from tests.cluster.charts.ledger import Report, keep
 from tests.cluster.charts.package_ledger import IMAGES, PAIRS, PackageLedger, values_for
 from tests.cluster.charts.release import SLOW, Release, eventually, is_ready
+from tests.cluster.drains import Drains
 from tests.support.bundled import definition_of
 from tests.support.power import IS_KIND, cloud_disks
 
@@ -28,23 +29,13 @@ def _disks():
         yield
 
 
-@contextmanager
-def drained(node: str, releases: list[Release]):
-    """Keep the releases' pods off a node while the block runs. The ledgers stay."""
-    first, names = releases[0], ",".join(release.name for release in releases)
-    options = (f"--pod-selector=app.kubernetes.io/instance in ({names})", "--delete-emptydir-data", "--timeout=5m")
-    try:
-        answer = first.run(first.kubectl, "drain", node, *options)
-        assert answer.returncode == 0, answer.stderr
-        yield
-    finally:
-        first.run(first.kubectl, "uncordon", node).check_returncode()
+def pods_of(release: Release) -> list:
+    labels = f"app.kubernetes.io/instance={release.name}"
+    return release.api.list_namespaced_pod(release.namespace, label_selector=labels).items
 
 
 def uids(release: Release) -> set[str]:
-    labels = f"app.kubernetes.io/instance={release.name}"
-    pods = release.api.list_namespaced_pod(release.namespace, label_selector=labels).items
-    return {pod.metadata.uid for pod in pods}
+    return {pod.metadata.uid for pod in pods_of(release)}
 
 
 def probe(release: Release) -> bool:
@@ -69,7 +60,7 @@ def test_engines_take_writes_without_each_node_and_lose_none(api, release, engin
     nodes = [node.metadata.name for node in api.list_node(label_selector="type!=kwok").items if not node.spec.taints]
     releases = [release(engine, engine) for engine in engines]
     ledgers = [PackageLedger(made) for made in releases]
-    with ExitStack() as stack:
+    with Drains() as drains, ExitStack() as stack:
         for made in releases:
             stack.enter_context(made.removed_afterwards())
             answer = made.apply(values_for(made.name), "standard")
@@ -83,7 +74,7 @@ def test_engines_take_writes_without_each_node_and_lose_none(api, release, engin
         before = {made.name: uids(made) for made in releases}
 
         for node in nodes:
-            with drained(node, releases):
+            with drains.replaced(node, engines):
                 for ledger in ledgers:
                     ledger.wait_for_writes(10)
                 for made in releases:
@@ -93,6 +84,7 @@ def test_engines_take_writes_without_each_node_and_lose_none(api, release, engin
         for ledger, made in zip(ledgers, releases, strict=True):
             made.wait_for_all()
             assert not uids(made) & before[made.name], "a pod was not evicted"
+            assert {*drains.successors.values()} <= {pod.spec.node_name for pod in pods_of(made)}
             ledger.wait_for_writes(10)
             found = figures(ledger.stop(), (), ledger.read())
             what = f"{made.name}, standard: each node drained"

@@ -1,4 +1,4 @@
-"""A cloud's routine, on volumes that are bound to a zone: nodes are drained in turn, and an image is missing."""
+"""A cloud's routine, on volumes that are bound to a zone: nodes are replaced in turn, and an image is missing."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from anywhere.kubernetes.release_health.rollup import GRACE_SECONDS
 from tests.cluster.charts.ledger import Ledger
 from tests.cluster.charts.postgresql_client import Writer, answers, numbers, reachable, wait_for_copies
 from tests.cluster.charts.release import SLOW, Release
+from tests.cluster.drains import Drains, drained
 from tests.cluster.path.commands import Kubectl
 from tests.cluster.path.told import Told, telling_portal
 from tests.support.power import IS_KIND, turn
@@ -52,34 +53,25 @@ def _alerts(told: Told, name: str) -> list[str]:
     return [f"{one['title']}: {one['detail']}" for one in alerts if name in f"{one['title']} {one['detail']}"]
 
 
-def _drain(kubectl: Kubectl, node: str, name: str) -> None:
-    """Cordon a node and evict the service's pods; those of other tests stay."""
-    selector = f"--pod-selector=app.kubernetes.io/instance={name}"
-    kubectl("drain", node, selector, "--delete-emptydir-data", "--timeout=80s")
-
-
-def test_nodes_are_drained_in_turn_without_an_alert_or_a_lost_write(
-    told: Told, database: Release, kubectl: Kubectl, name: str
-) -> None:
+def test_nodes_are_replaced_in_turn_without_an_alert_or_a_lost_write(told: Told, database: Release, name: str) -> None:
     _install(told, database, "standard")
     wait_for_copies(database, 2)
     nodes = sorted(database.places())
     assert len(nodes) == 3
     assert told.aw.json("services", "show", name)["availability"]["down_seconds"] == 0
-    with Ledger(Writer(database), between=0.1).running() as ledger:
-        for node in nodes:
-            try:
-                _drain(kubectl, node, name)
-                time.sleep(DRAINED_SECONDS)
-                health = told.aw.health(name)
-                print(node, health["reason"])
-                assert (health["verdict"], health["code"]) == ("progressing", MAINTENANCE) and node in health["reason"]
-                assert ledger.is_writing()
-            finally:
-                kubectl("uncordon", node)
-        wait_for(lambda: told.aw.health(name)["verdict"] == "healthy", "it is healthy again", 120)
-    assert ledger.report("postgresql, three servers: each node drained", numbers(database)).lost == 0
-    assert _alerts(told, name) == []
+    with Drains() as drains:
+        with Ledger(Writer(database), between=0.1).running() as ledger:
+            for node in nodes:
+                with drains.replaced(node, [name]):
+                    time.sleep(DRAINED_SECONDS)
+                    health = told.aw.health(name)
+                    print(node, health["reason"])
+                    assert (health["verdict"], health["code"]) == ("progressing", MAINTENANCE)
+                    assert node in health["reason"] and ledger.is_writing()
+            wait_for(lambda: told.aw.health(name)["verdict"] == "healthy", "it is healthy again", 120)
+        assert database.places() == {drains.successors.get(node, node) for node in nodes}
+        assert ledger.report("postgresql, three servers: each node drained", numbers(database)).lost == 0
+        assert _alerts(told, name) == []
 
 
 def test_the_only_server_survives_a_missing_image_and_alerts_when_it_is_drained(
@@ -101,10 +93,7 @@ def test_the_only_server_survives_a_missing_image_and_alerts_when_it_is_drained(
     assert [step["state"] for step in changed["steps"] if step["name"] == "pull"] == ["done"]
     assert "pull-" not in kubectl("-n", name, "get", "jobs", "-o", "name")
 
-    try:
-        _drain(kubectl, server.spec.node_name, name)
+    with drained(server.spec.node_name, [name]):
         alerts = wait_for(lambda: _alerts(told, name), "an alert opens", 120)
         print(alerts)
         assert f"{name} has failed" in alerts[0] and server.spec.node_name in alerts[0]
-    finally:
-        kubectl("uncordon", server.spec.node_name)

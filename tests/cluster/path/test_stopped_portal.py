@@ -60,6 +60,7 @@ def test_a_failover_a_renewal_and_a_scheduled_backup_need_no_portal(told, kubect
     successor = primary(database)
     assert successor not in ("", former)
     assert ledger.report("postgresql, three servers: the primary killed, no portal", numbers(database)).lost == 0
+    renewed_from = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
     renew_certificates(database, authority)
     succeeded = ("-n", name, "get", "cronjobs", "-o", "jsonpath={.items[*].status.lastSuccessfulTime}")
     wait_for(lambda: kubectl(*succeeded), "the scheduled backup has succeeded", 300)
@@ -79,3 +80,5 @@ def test_a_failover_a_renewal_and_a_scheduled_backup_need_no_portal(told, kubect
     assert counted.replace(" ", "") == f"{len(numbers(database))}rows"
     failover, seconds = f"{successor} took over from {former}", START.total_seconds() + 60
     wait_for(lambda: failover in messages(), lambda: f"the failover: {messages()}", seconds)
+    signed = aw.run("logs", name, "--since", renewed_from, "--grep", "Signed a certificate")
+    assert [pod.metadata.name in signed for pod in database.pods()] == [True] * 3, signed

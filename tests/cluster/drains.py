@@ -1,0 +1,78 @@
+"""Draining and replacing the nodes of the test cluster, as a cloud does for an upgrade."""
+
+import subprocess
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+
+from tests.support.power import IS_KIND, turn
+
+ZONES = 3  # the tool gives them to node1, node2 and so on in turn
+FIRST_NODE = "node1"  # the host reaches the cluster's Services through it
+
+
+@dataclass
+class Drains:
+    """The drains of one test. As a context manager, it leaves the cluster with the nodes that it had."""
+
+    successors: dict[str, str] = field(default_factory=dict)
+
+    def __enter__(self) -> "Drains":
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        for node, successor in self.successors.items():
+            _remove(successor)
+            _add(node)
+
+    @contextmanager
+    def replaced(self, node: str, releases: Sequence[str]) -> Iterator[None]:
+        """Drain and delete a node; after the block, one of another name joins in its zone.
+
+        The first node only gets uncordoned, as do those of kind, which have their volumes on their own disks.
+        """
+        if IS_KIND or node == FIRST_NODE:
+            with drained(node, releases):
+                yield
+            return
+        _drain(node, releases)
+        self.successors[node] = f"node{int(node.removeprefix('node')) + ZONES}"
+        try:
+            _remove(node)
+            yield
+        finally:
+            _add(self.successors[node])
+
+
+@contextmanager
+def drained(node: str, releases: Sequence[str]) -> Iterator[None]:
+    """Keep the releases' pods off a node while the block runs. Other pods stay."""
+    _drain(node, releases)
+    try:
+        yield
+    finally:
+        _kubectl("uncordon", node)
+
+
+def _drain(node: str, releases: Sequence[str]) -> None:
+    selector = f"--pod-selector=app.kubernetes.io/instance in ({','.join(releases)})"
+    try:
+        _kubectl("drain", node, selector, "--delete-emptydir-data", "--timeout=5m")
+    except AssertionError:
+        _kubectl("uncordon", node)
+        raise
+
+
+def _add(node: str) -> None:
+    turn("node", "on", node)
+    _kubectl("wait", "--for=create", f"node/{node}", "--timeout=2m")
+
+
+def _remove(node: str) -> None:
+    turn("node", "off", node)
+    _kubectl("delete", "node", node)
+
+
+def _kubectl(*arguments: str) -> None:
+    answer = subprocess.run(["kubectl", *arguments], capture_output=True, text=True, timeout=330, check=False)
+    assert answer.returncode == 0, answer.stderr
