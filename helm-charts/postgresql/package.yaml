@@ -343,8 +343,9 @@ conformance:
       - -c
       - |
         . /etc/postgresql/conf/servers.sh
+        servers=${HOSTNAME%-*}
         own "SELECT 'slot ' || slot_name FROM pg_replication_slots
-          WHERE (substring(slot_name FROM '_([0-9]{1,2})\$')::int < $(cat $settings/replicas)) IS NOT TRUE"
+          WHERE (substring(slot_name FROM '^${servers//[.-]/_}_([0-9]+)\$')::int < $(cat $settings/replicas)) IS NOT TRUE"
   ledger:
     write: |
       PGPASSWORD=$(cat /binding/password) PGCONNECT_TIMEOUT=2 psql -XAtq -h "$(cat /binding/host)" -U "$(cat /binding/username)" \

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import os
 from collections.abc import Generator, Iterator
+from contextlib import ExitStack
 
 import pytest
 from kubernetes import client, config
 
 from tests.cluster.diagnosis import describe_cluster
+from tests.cluster.drains import Drains
 from tests.support.power import turn
 from tests.support.waiting import wait_for
 
@@ -45,3 +47,10 @@ def _ready_nodes(core_api: client.CoreV1Api) -> Iterator[None]:
         turn("node", "on", node)
         turn("node", "heal", node)
     wait_for(lambda: not unready(), "all nodes are ready", 180)
+
+
+@pytest.fixture
+def drains(_ready_nodes: None) -> Iterator[Drains]:
+    """Return the means to replace nodes. After the test, the cluster has its own again."""
+    with ExitStack() as undo:
+        yield Drains(undo)

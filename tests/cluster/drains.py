@@ -2,7 +2,7 @@
 
 import subprocess
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, field
 
 from tests.support.power import IS_KIND, turn
@@ -13,17 +13,10 @@ FIRST_NODE = "node1"  # the host reaches the cluster's Services through it
 
 @dataclass
 class Drains:
-    """The drains of one test. As a context manager, it leaves the cluster with the nodes that it had."""
+    """The drains of one test."""
 
+    undo: ExitStack  # closing it gives the cluster the nodes that it had
     successors: dict[str, str] = field(default_factory=dict)
-
-    def __enter__(self) -> "Drains":
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        for node, successor in self.successors.items():
-            _remove(successor)
-            _add(node)
 
     @contextmanager
     def replaced(self, node: str, releases: Sequence[str]) -> Iterator[None]:
@@ -36,12 +29,12 @@ class Drains:
                 yield
             return
         _drain(node, releases)
-        self.successors[node] = f"node{int(node.removeprefix('node')) + ZONES}"
-        try:
-            _remove(node)
-            yield
-        finally:
-            _add(self.successors[node])
+        self.undo.callback(_add, node)
+        _remove(node)
+        yield
+        self.successors[node] = successor = f"node{int(node.removeprefix('node')) + ZONES}"
+        self.undo.callback(_remove, successor)
+        _add(successor)
 
 
 @contextmanager

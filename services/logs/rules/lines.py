@@ -97,7 +97,7 @@ class Log:
         responds with the next run's log, whose lines are skipped. Where the run `is_restarted`, a response that lacks
         the last line read and begins in that second or later is the next run's too.
         """
-        self.is_of_later_run = False  # the response has no line of this run, but those of a later one
+        self.is_of_later_run = False  # the response has lines from after the end of this run
         self._next_from = ended if is_restarted else ""
         self._until = second_prefix(require_time(ended) + _END_SLACK) if ended else ""
         self._cleaner.expect_repeats()
@@ -113,7 +113,7 @@ class Log:
         texts = self._cleaner.clean_all([text for _, text in split])
         for (_, left_out), (time, text), cleaned in zip(cut, split, texts, strict=True):
             if self._until and time >= self._until:
-                self.is_of_later_run = not self.position.last
+                self.is_of_later_run = True
                 break
             if not time and text.startswith(LOG_REMOVED):
                 self.is_removed = True

@@ -46,6 +46,7 @@ def in_storage(check: Disturbances) -> list[str]:
     found = []
     for one, outcome in job_runs.finish(run, kubernetes, started, step).items():
         lines = [outcome.problem] if outcome.problem else [line for line in outcome.lines if line.startswith("lock ")]
+        run.log(f"Looked for locks in the backups of {one.volume}.", step=step)
         found += [f"Backups of {one.volume}: {line}" for line in lines]
     return found
 

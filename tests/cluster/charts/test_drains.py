@@ -15,7 +15,6 @@ from services.verification.rules.ledger import figures
 from tests.cluster.charts.ledger import Report, keep
 from tests.cluster.charts.package_ledger import IMAGES, PAIRS, PackageLedger, values_for
 from tests.cluster.charts.release import SLOW, Release, eventually, is_ready
-from tests.cluster.drains import Drains
 from tests.support.bundled import definition_of
 from tests.support.power import IS_KIND, cloud_disks
 
@@ -56,11 +55,11 @@ def probe(release: Release) -> bool:
 
 @pytest.mark.timeout(SLOW)
 @pytest.mark.parametrize("engines", PAIRS, ids="+".join)
-def test_engines_take_writes_without_each_node_and_lose_none(api, release, engines):
+def test_engines_take_writes_without_each_node_and_lose_none(api, release, drains, engines):
     nodes = [node.metadata.name for node in api.list_node(label_selector="type!=kwok").items if not node.spec.taints]
     releases = [release(engine, engine) for engine in engines]
     ledgers = [PackageLedger(made) for made in releases]
-    with Drains() as drains, ExitStack() as stack:
+    with ExitStack() as stack:
         for made in releases:
             stack.enter_context(made.removed_afterwards())
             answer = made.apply(values_for(made.name), "standard")

@@ -53,25 +53,26 @@ def _alerts(told: Told, name: str) -> list[str]:
     return [f"{one['title']}: {one['detail']}" for one in alerts if name in f"{one['title']} {one['detail']}"]
 
 
-def test_nodes_are_replaced_in_turn_without_an_alert_or_a_lost_write(told: Told, database: Release, name: str) -> None:
+def test_nodes_are_replaced_in_turn_without_an_alert_or_a_lost_write(
+    told: Told, database: Release, drains: Drains, name: str
+) -> None:
     _install(told, database, "standard")
     wait_for_copies(database, 2)
     nodes = sorted(database.places())
     assert len(nodes) == 3
     assert told.aw.json("services", "show", name)["availability"]["down_seconds"] == 0
-    with Drains() as drains:
-        with Ledger(Writer(database), between=0.1).running() as ledger:
-            for node in nodes:
-                with drains.replaced(node, [name]):
-                    time.sleep(DRAINED_SECONDS)
-                    health = told.aw.health(name)
-                    print(node, health["reason"])
-                    assert (health["verdict"], health["code"]) == ("progressing", MAINTENANCE)
-                    assert node in health["reason"] and ledger.is_writing()
-            wait_for(lambda: told.aw.health(name)["verdict"] == "healthy", "it is healthy again", 120)
-        assert database.places() == {drains.successors.get(node, node) for node in nodes}
-        assert ledger.report("postgresql, three servers: each node drained", numbers(database)).lost == 0
-        assert _alerts(told, name) == []
+    with Ledger(Writer(database), between=0.1).running() as ledger:
+        for node in nodes:
+            with drains.replaced(node, [name]):
+                time.sleep(DRAINED_SECONDS)
+                health = told.aw.health(name)
+                print(node, health["reason"])
+                assert (health["verdict"], health["code"]) == ("progressing", MAINTENANCE)
+                assert node in health["reason"] and ledger.is_writing()
+        wait_for(lambda: told.aw.health(name)["verdict"] == "healthy", "it is healthy again", 120)
+    assert database.places() == {drains.successors.get(node, node) for node in nodes}
+    assert ledger.report("postgresql, three servers: each node drained", numbers(database)).lost == 0
+    assert _alerts(told, name) == _alerts(told, "Node") == []
 
 
 def test_the_only_server_survives_a_missing_image_and_alerts_when_it_is_drained(

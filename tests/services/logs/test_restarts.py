@@ -81,10 +81,11 @@ async def test_the_last_line_is_read_from_the_previous_log_when_the_next_run_too
 
 
 @pytest.mark.parametrize("is_restarted", [True, False])
-async def test_the_last_output_is_found_when_the_container_ends_again_before_the_request(is_restarted: bool) -> None:
+@pytest.mark.parametrize("first_lines", [[], SECOND])
+async def test_the_last_output_is_found_when_the_container_ends_again_meanwhile(is_restarted, first_lines) -> None:
     """The status names the first run, but the node has gone on and answers with the second."""
     statuses = [ContainerRun("first", ENDED, is_restarted), ContainerRun("second", "2126-01-31T12:00:13", True)]
-    second = [b"2126-01-31T12:00:12.500000000Z failed again\n"]
+    second = [*first_lines, b"2126-01-31T12:00:12.500000000Z failed again\n"]
 
     class LaterNode(Node):
         async def read(self) -> None:
@@ -93,4 +94,5 @@ async def test_the_last_output_is_found_when_the_container_ends_again_before_the
     node = LaterNode()
     node.logs = {True: second, False: second}
     batches = [batch async for batch in reader_of(node, LogRequest(previous=True)).read()]
-    assert [(line.source.run, line.text) for batch in batches for line in batch.lines] == [("second", "failed again")]
+    texts = [line.text for batch in batches for line in batch.lines]
+    assert texts == ["starting again"] * len(first_lines) + ["failed again"]
