@@ -14,6 +14,8 @@ from tests.cluster.drains import Drains
 from tests.support.power import turn
 from tests.support.waiting import wait_for
 
+UNREADY_TAINTS = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")  # they outlast the condition
+
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport() -> Generator[None, pytest.TestReport, pytest.TestReport]:
@@ -40,6 +42,7 @@ def _ready_nodes(core_api: client.CoreV1Api) -> Iterator[None]:
             node.metadata.name
             for node in core_api.list_node(_request_timeout=30).items
             if not any(state.type == "Ready" and state.status == "True" for state in node.status.conditions)
+            or any(taint.key in UNREADY_TAINTS for taint in node.spec.taints or ())
         ]
 
     yield
