@@ -76,7 +76,8 @@ def test_the_primary_goes_on_while_the_api_server_is_away(shop: Release) -> None
         with off("api"):
             time.sleep(35)  # the lock lasts 20 seconds
         ledger.wait_for(500)
-    found = [number for number in numbers(shop) if number >= 300_000]
+    # From the pod: after the outage, Kubernetes can take every node for lost for a moment.
+    found = [number for number in numbers(shop, before) if number >= 300_000]
     report = ledger.report("postgresql, three servers: the API server away", found)
     assert report.failed == 0 and report.longest_pause <= 5 and primary(shop) == before
 
