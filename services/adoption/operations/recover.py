@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from anywhere.clusters.connection import access_of
 from anywhere.clusters.models import Cluster
-from anywhere.kubernetes.gateway import KubernetesGateway, Object
+from anywhere.kubernetes.gateway import KubernetesGateway
 from anywhere.kubernetes.objects import name_of, text_at
 from anywhere.lib.errors import AppError
 from anywhere.operations.registry import handler
@@ -106,7 +106,7 @@ def _list(run: Run, kubernetes: KubernetesGateway, cluster: Cluster) -> list[str
     )
     repositories, problems = list(rows.order_by("pk")), []
     name, namespace = storage.namespace_for_jobs(cluster, kubernetes)
-    pod = partial(_listing_pod, mount=bucket.mount_in(namespace))
+    pod = partial(jobs.listing_pod, mount=bucket.mount_in(namespace), action="list")
     for first in range(0, len(repositories), AT_ONCE):
         started = {
             one: job_runs.start(run, kubernetes, one, job_runs.metadata(one, name, "list", run.operation.pk), pod)
@@ -117,7 +117,3 @@ def _list(run: Run, kubernetes: KubernetesGateway, cluster: Cluster) -> list[str
             if outcome.problem:
                 problems.append(f"The backups of {one.volume} of {one.service.name} are not listed: {outcome.problem}")
     return problems
-
-
-def _listing_pod(name: str, mount: jobs.Mount) -> Object:
-    return jobs.pod_of(mount, {"emptyDir": {}}, jobs.restic_container(name, mount, "list"))

@@ -176,6 +176,11 @@ def drill_pod(name: str, mount: Mount, snapshot: str, count: Mapping[str, Any] |
     return {**pod, "initContainers": [restic_container(name, mount, "drill", snapshot)]}
 
 
+def listing_pod(name: str, mount: Mount, action: str) -> Object:
+    """Return the pod that lists a repository's snapshots ("list") or its "locks". It mounts no claim."""
+    return pod_of(mount, {"emptyDir": {}}, restic_container(name, mount, action))
+
+
 def mirrored(pod: Object, mount: Mount, mirror: str) -> Object:
     """Return the pod with its images in the service's mirror, apart from the service's own."""
 

@@ -6,7 +6,6 @@ from dataclasses import replace
 from functools import partial
 from uuid import uuid5
 
-from anywhere.kubernetes.gateway import Object
 from anywhere.kubernetes.objects import name_of
 from services.backups.models import RepositoryMethod
 from services.backups.operations import job_runs
@@ -42,14 +41,11 @@ def in_storage(check: Disturbances) -> list[str]:
     started = {}
     for one in repositories.filter(backups__isnull=False).distinct().order_by("volume"):
         meta = job_runs.metadata(one, check.service.namespace, "locks", uuid5(run.operation.pk, step))
-        started[one] = job_runs.start(run, kubernetes, one, meta, partial(_listing_pod, mount=one.mount))
+        pod = partial(jobs.listing_pod, mount=one.mount, action="locks")
+        started[one] = job_runs.start(run, kubernetes, one, meta, pod)
     found = []
     for one, outcome in job_runs.finish(run, kubernetes, started, step).items():
         lines = [outcome.problem] if outcome.problem else [line for line in outcome.lines if line.startswith("lock ")]
         run.log(f"Looked for locks in the backups of {one.volume}.", step=step)
         found += [f"Backups of {one.volume}: {line}" for line in lines]
     return found
-
-
-def _listing_pod(name: str, mount: jobs.Mount) -> Object:
-    return jobs.pod_of(mount, {"emptyDir": {}}, jobs.restic_container(name, mount, "locks"))
