@@ -19,16 +19,16 @@ class Drains:
     successors: dict[str, str] = field(default_factory=dict)
 
     @contextmanager
-    def replaced(self, node: str, releases: Sequence[str]) -> Iterator[None]:
+    def replaced(self, node: str, releases: Sequence[str], seconds: int) -> Iterator[None]:
         """Drain and delete a node; after the block, one of another name joins in its zone.
 
         The first node only gets uncordoned, as do those of kind, which have their volumes on their own disks.
         """
         if IS_KIND or node == FIRST_NODE:
-            with drained(node, releases):
+            with drained(node, releases, seconds):
                 yield
             return
-        _drain(node, releases)
+        _drain(node, releases, seconds)
         self.undo.callback(_add, node)
         _remove(node)
         yield
@@ -38,19 +38,19 @@ class Drains:
 
 
 @contextmanager
-def drained(node: str, releases: Sequence[str]) -> Iterator[None]:
+def drained(node: str, releases: Sequence[str], seconds: int) -> Iterator[None]:
     """Keep the releases' pods off a node while the block runs. Other pods stay."""
-    _drain(node, releases)
+    _drain(node, releases, seconds)
     try:
         yield
     finally:
         _kubectl("uncordon", node)
 
 
-def _drain(node: str, releases: Sequence[str]) -> None:
+def _drain(node: str, releases: Sequence[str], seconds: int) -> None:
     selector = f"--pod-selector=app.kubernetes.io/instance in ({','.join(releases)})"
     try:
-        _kubectl("drain", node, selector, "--delete-emptydir-data", "--timeout=5m")
+        _kubectl("drain", node, selector, "--delete-emptydir-data", f"--timeout={seconds}s")
     except AssertionError:
         _kubectl("uncordon", node)
         raise

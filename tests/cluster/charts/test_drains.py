@@ -73,7 +73,7 @@ def test_engines_take_writes_without_each_node_and_lose_none(api, release, drain
         before = {made.name: uids(made) for made in releases}
 
         for node in nodes:
-            with drains.replaced(node, engines):
+            with drains.replaced(node, engines, seconds=300):
                 for ledger in ledgers:
                     ledger.wait_for_writes(10)
                 for made in releases:

@@ -63,7 +63,7 @@ def test_nodes_are_replaced_in_turn_without_an_alert_or_a_lost_write(
     assert told.aw.json("services", "show", name)["availability"]["down_seconds"] == 0
     with Ledger(Writer(database), between=0.1).running() as ledger:
         for node in nodes:
-            with drains.replaced(node, [name]):
+            with drains.replaced(node, [name], seconds=80):
                 time.sleep(DRAINED_SECONDS)
                 health = told.aw.health(name)
                 print(node, health["reason"])
@@ -94,7 +94,7 @@ def test_the_only_server_survives_a_missing_image_and_alerts_when_it_is_drained(
     assert [step["state"] for step in changed["steps"] if step["name"] == "pull"] == ["done"]
     assert "pull-" not in kubectl("-n", name, "get", "jobs", "-o", "name")
 
-    with drained(server.spec.node_name, [name]):
+    with drained(server.spec.node_name, [name], seconds=80):
         alerts = wait_for(lambda: _alerts(told, name), "an alert opens", 120)
         print(alerts)
         assert f"{name} has failed" in alerts[0] and server.spec.node_name in alerts[0]
