@@ -1,7 +1,8 @@
 import { MantineProvider } from '@mantine/core'
 import { render, screen, waitFor } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
 import type { ReactNode } from 'react'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { ConfirmDialog, Dialog } from './dialog'
 
 const show = (dialog: ReactNode) => render(<MantineProvider>{dialog}</MantineProvider>)
@@ -34,4 +35,25 @@ test('without a field the dismiss button gets the focus, never the action button
     </ConfirmDialog>,
   )
   await waitFor(() => expect(screen.getByRole('button', { name: 'Cancel' })).toHaveFocus())
+})
+
+test.each([
+  ['confirms', {}, 1],
+  ['does nothing while a field is wrong', { disabled: true }, 0],
+  ['does nothing while the request runs', { busy: true }, 0],
+  ['does not start a dangerous action', { danger: true }, 0],
+  ['does not start one whose name is mistyped', { danger: true, typeName: 'orders-2' }, 0],
+  ['starts one whose name is typed', { danger: true, typeName: 'orders' }, 1],
+])('Enter in a field %s, and never submits the form behind the dialog', async (_, options, confirmations) => {
+  const [onConfirm, onSubmit] = [vi.fn(), vi.fn()]
+  show(
+    <form onSubmit={onSubmit}>
+      <ConfirmDialog title="Change?" opened onClose={nothing} onConfirm={onConfirm} verb="Change" {...options}>
+        {!('typeName' in options) && <input aria-label="Name" />}
+      </ConfirmDialog>
+    </form>,
+  )
+  await userEvent.type(await screen.findByRole('textbox'), 'orders{Enter}')
+  expect(onConfirm).toHaveBeenCalledTimes(confirmations)
+  expect(onSubmit).not.toHaveBeenCalled()
 })

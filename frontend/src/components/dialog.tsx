@@ -7,7 +7,7 @@ import '@mantine/core/styles/Modal.css'
 import '@mantine/core/styles/Overlay.css'
 import '@mantine/core/styles/Paper.css'
 import { useMediaQuery } from '@mantine/hooks'
-import { type ReactElement, type ReactNode, useId, useLayoutEffect, useRef, useState } from 'react'
+import { type FormEvent, type ReactElement, type ReactNode, useId, useLayoutEffect, useRef, useState } from 'react'
 import { useRestoreFocus } from '../lib/restore-focus'
 import { Button } from './button'
 import { ChangeProblem } from './changed-meanwhile'
@@ -39,12 +39,19 @@ function Body({ children, footer }: { children: ReactNode; footer?: ReactNode })
   )
 }
 
+/** The submit button's click does the work. React would pass the event on to a form that the dialog was opened from. */
+function stop(event: FormEvent): void {
+  event.preventDefault()
+  event.stopPropagation()
+}
+
 export function Dialog({
   title,
   opened,
   onClose,
   size = '44rem',
   footer,
+  isForm = false,
   children,
 }: {
   title: string
@@ -52,10 +59,13 @@ export function Dialog({
   onClose: () => void
   size?: string
   footer?: ReactNode
+  /** Enter in a field clicks the footer's submit button. */
+  isForm?: boolean
   children: ReactNode
 }): ReactElement {
   const small = useMediaQuery('(max-width: 45em)')
   useRestoreFocus(opened)
+  const body = <Body footer={footer}>{children}</Body>
   return (
     <Modal
       opened={opened}
@@ -67,7 +77,13 @@ export function Dialog({
       className="aw-modal"
       attributes={{ header: { role: 'none' } }}
     >
-      <Body footer={footer}>{children}</Body>
+      {isForm ? (
+        <form noValidate onSubmit={stop}>
+          {body}
+        </form>
+      ) : (
+        body
+      )}
     </Modal>
   )
 }
@@ -94,7 +110,8 @@ export function FormFooter({
 
 /**
  * Confirms an action that affects a cluster. `children` describes the effect; buttons are verbs. `typeName` disables
- * the button until the name is typed: use it only for permanent data loss.
+ * the button until the name is typed: use it only for permanent data loss. Enter in a field confirms, but a dangerous
+ * action only by its typed name.
  */
 export function ConfirmDialog({
   title,
@@ -140,10 +157,17 @@ export function ConfirmDialog({
       opened={opened}
       onClose={close}
       size="32rem"
+      isForm
       footer={
         <>
           <Button onClick={close}>{keep}</Button>
-          <Button variant={danger ? 'danger' : 'main'} busy={busy} disabled={!ready} onClick={onConfirm}>
+          <Button
+            type={danger && !typeName ? 'button' : 'submit'}
+            variant={danger ? 'danger' : 'main'}
+            busy={busy}
+            disabled={!ready}
+            onClick={onConfirm}
+          >
             {verb}
           </Button>
         </>

@@ -87,10 +87,16 @@ export function StateDialog({
       opened
       onClose={onClose}
       size="34rem"
+      isForm
       footer={
         <>
           <Button onClick={onClose}>Cancel</Button>
-          <Button variant={step === 'withdrawn' ? 'danger' : 'main'} busy={describe.isPending} onClick={submit}>
+          <Button
+            type={step === 'withdrawn' ? 'button' : 'submit'}
+            variant={step === 'withdrawn' ? 'danger' : 'main'}
+            busy={describe.isPending}
+            onClick={submit}
+          >
             {verbs[step]}
           </Button>
         </>
@@ -154,6 +160,7 @@ export function SecurityDialog({
       opened
       onClose={onClose}
       size="34rem"
+      isForm
       footer={
         <>
           <Button onClick={onClose}>Cancel</Button>
@@ -161,6 +168,7 @@ export function SecurityDialog({
             <Button onClick={() => save({ security_notice: '', affected_since: '' })}>Remove the mark</Button>
           )}
           <Button
+            type="submit"
             variant="main"
             busy={describe.isPending}
             disabled={!notice.trim()}
