@@ -4,8 +4,11 @@ $ANYWHERE_CLUSTER_TOOL is a command that cuts the power of a machine and brings 
 """
 
 import contextlib
+import select
+import socket
 import time
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -35,6 +38,18 @@ def places_of_primaries(nine: Release) -> set[str]:
     return {nine.pods()[number].spec.node_name for number in shards(nine, 9, 2)}
 
 
+def count_hanging_requests(proxy: str) -> int:
+    """Send requests on new connections for ten seconds; return how many have neither an answer nor an end ten later."""
+    with contextlib.ExitStack() as stack:
+        connections = []
+        for _ in range(50):
+            connections.append(stack.enter_context(socket.create_connection((proxy, 6379), timeout=5)))
+            connections[-1].sendall(b"PING\r\n")
+            time.sleep(0.2)
+        time.sleep(10)
+        return len(connections) - len(select.select(connections, [], [], 0)[0])
+
+
 def test_no_acknowledged_write_is_lost_when_the_machine_of_the_primary_loses_power(
     release: Callable[[str, str], Release], power: Callable[[str, str], None]
 ) -> None:
@@ -53,10 +68,12 @@ def test_no_acknowledged_write_is_lost_when_the_machine_of_the_primary_loses_pow
         way: Ledger(write=Writer(store), first=offset * 1_000_000, keyed=True)
         for offset, (way, store) in enumerate(clients.items())
     }
+    proxy = next(each.status.pod_ip for each in trio.pods("proxy") if each.spec.node_name != lost)
     sharded = Ledger(write=ClusterWriter(nine), keyed=True)
     with contextlib.ExitStack() as stack:
         for ledger in (*ledgers.values(), sharded):
             stack.enter_context(ledger.running())
+        hanging = stack.enter_context(ThreadPoolExecutor()).submit(count_hanging_requests, proxy)
         power("off", lost)
         try:
             for ledger in (*ledgers.values(), sharded):
@@ -78,6 +95,7 @@ def test_no_acknowledged_write_is_lost_when_the_machine_of_the_primary_loses_pow
         what = f"valkey, the primary's machine without power, then back, by {way}"
         reports.append(ledger.report(what, found, seconds))
     assert [report.lost for report in reports] == [0, 0, 0]
+    assert hanging.result() == 0
     assert all(report.longest_pause <= 20 for report in reports), "\n".join(trio.log(n, "sentinel") for n in range(3))
     eventually(lambda: len(places_of_primaries(nine)) == 3, "no machine has two primaries", 180)
     assert sorted(shards(three, 3, 0).values()) == [5461, 5461, 5462]
