@@ -90,7 +90,7 @@ def test_backups_go_between_rings_of_three_and_of_one(grown, release, tmp_path):
     hook(single, "import", of_three)
     assert stored(single, "app") == stored(single, "ear") == ROWS
     with as_admin(single) as admin:
-        grace = "SELECT gc_grace_seconds FROM system_schema.tables WHERE keyspace_name = 'app'"
+        grace = "SELECT gc_grace_seconds FROM system_schema.tables WHERE keyspace_name = 'app' AND table_name = 'times'"
         assert admin.execute(grace).all() == [(864000,)]
     of_one = hook(single, "export")
     run(single, "TRUNCATE app.times")
