@@ -377,7 +377,8 @@ probe:
         ! grep -qiE "^default_transaction_read_only = '?(on|true|yes|1)" /etc/postgresql/conf/postgresql.conf || exit 0
         if [ "$said" = t ] && [ -e /etc/postgresql/conf/standby ]; then
           :
-        elif [ -n "${REPEATED:-}" ]; then  # a write would make an idle server archive and send a segment of WAL every minute
+        # A write would make an idle server archive and send a segment of WAL every minute, so it repeats only on a nearly full volume.
+        elif [ -n "${REPEATED:-}" ] && [ "$(df -m --output=avail "$VOLUME" | tail -n 1)" -gt 16 ]; then
           sql "take writes" "SELECT current_setting('transaction_read_only') = 'off'
             AND (current_setting('synchronous_standby_names') = '' OR EXISTS (SELECT FROM pg_stat_replication))"
           [ "$said" = t ] || { echo "PostgreSQL is read-only, or lacks its synchronous replica." >&2; exit 1; }

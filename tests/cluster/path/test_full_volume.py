@@ -86,3 +86,20 @@ def test_a_full_volume_is_announced_named_and_expanded(
     assert ended["state"] == "succeeded", ended["error"]
     wait_for(lambda: aw.health(name)["verdict"] == "healthy", lambda: aw.health(name), 30)
     kubectl(*sql, "CREATE TABLE again ()")
+
+
+def test_a_server_that_keeps_running_on_a_full_volume_has_failed_until_there_is_space(
+    aw: CommandLine, api: Api, kubectl: Callable[..., str], name: str, disk: Path
+) -> None:
+    values = {"persistence": {"size": "1Gi", "storageClass": name}}
+    ended = api.ended(api.install("postgresql", name, values=values)["id"], 300)
+    assert ended["state"] == "succeeded", ended["error"]
+    wait_for(lambda: aw.health(name)["verdict"] == "healthy", lambda: aw.health(name), 30)
+
+    _fill(disk, "all", leave=0)
+    wait_for(lambda: aw.health(name)["verdict"] == "failed", lambda: aw.health(name), 90)
+    assert "No space left on device" in aw.health(name)["reason"]
+    (disk / "all").unlink()
+    wait_for(lambda: aw.health(name)["verdict"] == "healthy", lambda: aw.health(name), 60)
+    restarts = kubectl("-n", name, "get", "pod", f"{name}-0", "-o", "jsonpath={..restartCount}")
+    assert set(restarts.split()) == {"0"}
