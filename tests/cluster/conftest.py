@@ -11,7 +11,7 @@ from kubernetes import client, config
 
 from tests.cluster.diagnosis import describe_cluster
 from tests.cluster.drains import Drains
-from tests.support.power import turn
+from tests.support.power import cloud_disks, turn
 from tests.support.waiting import wait_for
 
 UNREADY_TAINTS = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")  # they outlast the condition
@@ -50,6 +50,13 @@ def _ready_nodes(core_api: client.CoreV1Api) -> Iterator[None]:
         turn("node", "on", node)
         turn("node", "heal", node)
     wait_for(lambda: not unready(), "all nodes are ready", 180)
+
+
+@pytest.fixture(scope="module")
+def on_cloud_disks() -> Iterator[None]:
+    """Put a file's new volumes on cloud disks. This changes the default StorageClass, so its tests must run alone."""
+    with cloud_disks():
+        yield
 
 
 @pytest.fixture

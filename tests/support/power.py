@@ -36,7 +36,13 @@ def off(kind: str, name: str = "") -> Iterator[None]:
 
 @contextmanager
 def cloud_disks() -> Iterator[None]:
-    """Give new claims volumes as a cloud's: of a fixed size and zone, and a power cut loses what was not synced."""
+    """Give new claims volumes as a cloud's: of a fixed size and zone, and a power cut loses what was not synced.
+
+    On kind they keep its own volumes, which are bound to a node.
+    """
+    if IS_KIND:
+        yield
+        return
     turn("disks", "on")
     try:
         yield

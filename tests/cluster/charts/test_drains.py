@@ -3,7 +3,7 @@
 As in a cloud's upgrade, the next drain does not wait for the evicted pods to return: only the disruption budgets do.
 """
 
-from contextlib import ExitStack, nullcontext
+from contextlib import ExitStack
 from functools import partial
 
 import pytest
@@ -16,16 +16,15 @@ from tests.cluster.charts.ledger import Report, keep
 from tests.cluster.charts.package_ledger import IMAGES, PAIRS, PackageLedger, values_for
 from tests.cluster.charts.release import SLOW, Release, eventually, is_ready
 from tests.support.bundled import definition_of
-from tests.support.power import IS_KIND, cloud_disks
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("drains"), pytest.mark.alone, pytest.mark.images(*IMAGES)]
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.release("drains"),
+    pytest.mark.alone,
+    pytest.mark.images(*IMAGES),
+    pytest.mark.usefixtures("on_cloud_disks"),
+]
 ALERT_SECONDS = MIN_DURATION.total_seconds()  # a probe that fails for longer pages somebody
-
-
-@pytest.fixture(scope="module", autouse=True)
-def _disks():
-    with nullcontext() if IS_KIND else cloud_disks():
-        yield
 
 
 def pods_of(release: Release) -> list:

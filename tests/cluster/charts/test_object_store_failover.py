@@ -16,7 +16,13 @@ from tests.cluster.charts.release import Release
 from tests.cluster.charts.s3_client import connected, free_port, numbers, store, writer
 from tests.cluster.charts.sizes import LESS
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("object-store"), pytest.mark.images("etcd"), pytest.mark.alone]
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.release("object-store"),
+    pytest.mark.images("etcd"),
+    pytest.mark.alone,
+    pytest.mark.usefixtures("on_cloud_disks"),
+]
 PART = bytes(range(256)) * 40_000
 
 

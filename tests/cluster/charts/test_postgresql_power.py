@@ -14,7 +14,12 @@ from tests.cluster.charts.postgresql_client import Writer, numbers, primary, rea
 from tests.cluster.charts.release import Release, eventually
 from tests.support.power import off
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("postgresql"), pytest.mark.alone]
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.release("postgresql"),
+    pytest.mark.alone,
+    pytest.mark.usefixtures("on_cloud_disks"),
+]
 # A client that stays with the primary when its node is cut off. It notes each acknowledged write on the volume.
 BESIDE = """
 : >$VOLUME/acknowledged

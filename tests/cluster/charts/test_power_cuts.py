@@ -20,25 +20,20 @@ from tests.cluster.charts.ledger import Report, keep
 from tests.cluster.charts.package_ledger import IMAGES, PAIRS, PackageLedger, values_for
 from tests.cluster.charts.postgresql_client import chart_at
 from tests.cluster.charts.release import Release, eventually
-from tests.support.power import IS_KIND, cloud_disks, off
+from tests.support.power import IS_KIND, off
 
 pytestmark = [
     pytest.mark.cluster,
     pytest.mark.release("power-cuts"),
     pytest.mark.alone,
     pytest.mark.images(*IMAGES),
+    pytest.mark.usefixtures("on_cloud_disks"),
     pytest.mark.optional,
     pytest.mark.skipif(IS_KIND, reason="the volumes of kind keep what was not synced"),
 ]
 # What an engine may lose by its README: the writes of so many seconds before the cut.
 MAY_LOSE = {("valkey", "small"): 2, ("valkey", "standard"): 2, ("kafka", "standard"): 35}
 START_SECONDS = 600
-
-
-@pytest.fixture(scope="module", autouse=True)
-def _disks():
-    with cloud_disks():
-        yield
 
 
 @pytest.fixture(scope="module")

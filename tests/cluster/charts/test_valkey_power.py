@@ -29,7 +29,13 @@ from tests.cluster.charts.valkey_client import (
     wait_for_sentinels,
 )
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("valkey"), pytest.mark.images("haproxy"), pytest.mark.alone]
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.release("valkey"),
+    pytest.mark.images("haproxy"),
+    pytest.mark.alone,
+    pytest.mark.usefixtures("on_cloud_disks"),
+]
 SHARDED = {**SIX, "metrics": {"enabled": False}}
 
 

@@ -17,7 +17,6 @@ import os
 import secrets
 import shutil
 import subprocess
-from contextlib import nullcontext
 from functools import partial
 from pathlib import Path
 
@@ -89,7 +88,7 @@ def jars(kubectl, name, engine):
 @pytest.fixture
 def disks(store):
     """Make cloud disks the default StorageClass, except on kind. The backup storage keeps its earlier volume."""
-    with nullcontext() if IS_KIND else cloud_disks():
+    with cloud_disks():
         yield
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator
-from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
@@ -19,21 +18,21 @@ from tests.cluster.charts.release import SLOW, Release
 from tests.cluster.drains import Drains, drained
 from tests.cluster.path.commands import Kubectl
 from tests.cluster.path.told import Told, telling_portal
-from tests.support.power import IS_KIND, turn
 from tests.support.waiting import wait_for
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("downtime"), pytest.mark.alone]
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.release("downtime"),
+    pytest.mark.alone,
+    pytest.mark.usefixtures("on_cloud_disks"),
+]
 DRAINED_SECONDS = GRACE_SECONDS + MIN_DURATION.total_seconds() + 10  # by then, any other cause has opened an alert
 
 
 @pytest.fixture(scope="module")
-def told(kubeconfig: str, kubectl: Kubectl, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Told]:
-    """Return a portal on a cluster whose new volumes are bound to a zone; those of kind are bound to a node anyway."""
-    with ExitStack() as stack:
-        if not IS_KIND and "disks (default)" not in kubectl("get", "storageclass"):
-            turn("disks", "on")
-            stack.callback(turn, "disks", "off")
-        yield stack.enter_context(telling_portal(kubeconfig, tmp_path_factory.mktemp("drain")))
+def told(kubeconfig: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Told]:
+    with telling_portal(kubeconfig, tmp_path_factory.mktemp("drain")) as made:
+        yield made
 
 
 @pytest.fixture
