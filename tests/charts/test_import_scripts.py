@@ -166,6 +166,13 @@ def test_the_check_names_what_is_in_the_way(run):
     assert "password authentication failed" in run("check", code=1, SOURCE_PASSWORD="wrong")
 
 
+def test_a_copy_that_ends_before_it_is_stopped_is_discarded_too(run):
+    run("copy")
+    run("discard")
+    assert (run.source.sql(LEFT), run.target.sql("SELECT to_regclass('writes')")) == ([], [(None,)])
+    assert "equal by checksum" in run("copy")
+
+
 def test_data_that_the_import_has_not_written_is_never_deleted(run):
     run.target.sql("CREATE TABLE own AS SELECT 1")
     (file := run.folder / "dump").write_text("CREATE TABLE a ();")

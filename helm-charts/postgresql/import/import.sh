@@ -278,7 +278,7 @@ case $1:$state in
   cancel:* | discard:*)
     reopen
     case $1:$state in
-      discard:partial) empty ;;
+      discard:partial | discard:whole) empty ;;
       cancel:partial) echo "warning: The copy in this service is incomplete." ;;
     esac
     unsubscribe
