@@ -17,6 +17,7 @@ pytestmark = [
     pytest.mark.alone,
     pytest.mark.release("notebooks"),
     pytest.mark.images("jupyter", "jupyter-earlier"),
+    pytest.mark.usefixtures("on_cloud_disks"),
 ]
 EARLIER = {"serverVersion": "2026-09-28"}
 

@@ -27,6 +27,7 @@ pytestmark = [
     pytest.mark.alone,
     pytest.mark.release("spark"),
     pytest.mark.images("spark", "spark-connectors"),
+    pytest.mark.usefixtures("on_cloud_disks"),
 ]
 # The plan sets the number of workers; each has one core.
 SHRUNK = {

@@ -23,7 +23,13 @@ from tests.support.bundled import CHARTS
 from tests.support.power import off
 from tests.support.waiting import wait_for
 
-pytestmark = [pytest.mark.cluster, pytest.mark.release("downtime"), pytest.mark.images("haproxy"), pytest.mark.alone]
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.release("downtime"),
+    pytest.mark.images("haproxy"),
+    pytest.mark.alone,
+    pytest.mark.usefixtures("on_cloud_disks"),
+]
 AGREEMENT, LONGEST_FALSE_HEALTH = 15, 30  # seconds
 STALL = 3.0  # a longer wait for one write is downtime
 BOTH_OFF_SECONDS = 60

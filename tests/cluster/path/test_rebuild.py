@@ -97,6 +97,7 @@ def test_a_broker_and_a_dedicated_controller_of_kafka_are_rebuilt(
 
 
 @pytest.mark.alone
+@pytest.mark.usefixtures("on_cloud_disks")
 def test_the_members_of_an_object_store_on_a_dead_node_are_rebuilt_once_a_person_confirms(
     aw: CommandLine, kubectl: Kubectl, name: str, tmp_path: Path, forward: Callable[..., Any]
 ) -> None:
