@@ -375,13 +375,16 @@ probe:
         }
         sql "admit $PGUSER" "SELECT pg_is_in_recovery()"
         ! grep -qiE "^default_transaction_read_only = '?(on|true|yes|1)" /etc/postgresql/conf/postgresql.conf || exit 0
+        is_nearly_full() { [ "$(df -m --output=avail "$VOLUME" | tail -n 1)" -le 16 ]; }
         if [ "$said" = t ] && [ -e /etc/postgresql/conf/standby ]; then
           :
-        # A write would make an idle server archive and send a segment of WAL every minute, so it repeats only on a nearly full volume.
-        elif [ -n "${REPEATED:-}" ] && [ "$(df -m --output=avail "$VOLUME" | tail -n 1)" -gt 16 ]; then
+        # A write would make an idle server begin a segment of WAL every minute. If that finds no space, the server stops.
+        elif [ -n "${REPEATED:-}" ] || is_nearly_full; then
           sql "take writes" "SELECT current_setting('transaction_read_only') = 'off'
             AND (current_setting('synchronous_standby_names') = '' OR EXISTS (SELECT FROM pg_stat_replication))"
           [ "$said" = t ] || { echo "PostgreSQL is read-only, or lacks its synchronous replica." >&2; exit 1; }
+          # These rows spill into a temporary file on the primary's volume, which needs no WAL.
+          ! is_nearly_full || sql "take writes" "SET work_mem = '64kB'; SELECT count(*) FROM generate_series(1, 10000)"
         else
           sql "take writes" "CREATE TEMPORARY TABLE anywhere_probe ON COMMIT DROP AS SELECT 1; SELECT * FROM pg_temp.anywhere_probe"
         fi

@@ -26,6 +26,7 @@ pytestmark = [
     pytest.mark.skipif(IS_KIND or os.geteuid() != 0, reason="it mounts a volume as root, which the nodes must see"),
 ]
 ROWS = "CREATE TABLE filling AS SELECT repeat(md5(n::text), 30) FROM generate_series(1, 100000) n"
+NEXT_TRANSACTION = "SELECT pg_snapshot_xmax(pg_current_snapshot())"
 
 
 @pytest.fixture
@@ -96,9 +97,12 @@ def test_a_server_that_keeps_running_on_a_full_volume_has_failed_until_there_is_
     assert ended["state"] == "succeeded", ended["error"]
     wait_for(lambda: aw.health(name)["verdict"] == "healthy", lambda: aw.health(name), 30)
 
+    sql = ("-n", name, "exec", f"{name}-0", "--", "psql", "-XAtU", "postgres", "-c")
     _fill(disk, "all", leave=0)
+    next_transaction = kubectl(*sql, NEXT_TRANSACTION)
     wait_for(lambda: aw.health(name)["verdict"] == "failed", lambda: aw.health(name), 90)
     assert "No space left on device" in aw.health(name)["reason"]
+    assert kubectl(*sql, NEXT_TRANSACTION) == next_transaction, "a write could need a segment of WAL, and stop it"
     (disk / "all").unlink()
     wait_for(lambda: aw.health(name)["verdict"] == "healthy", lambda: aw.health(name), 60)
     restarts = kubectl("-n", name, "get", "pod", f"{name}-0", "-o", "jsonpath={..restartCount}")
