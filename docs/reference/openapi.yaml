@@ -14547,7 +14547,7 @@ paths:
     post:
       operationId: imports_cancel
       description: Return the operation that removes what the import has put at the
-        source. The copy stays.
+        source. A copy that is complete stays.
       parameters:
       - in: header
         name: Idempotency-Key

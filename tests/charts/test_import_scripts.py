@@ -166,10 +166,11 @@ def test_the_check_names_what_is_in_the_way(run):
     assert "password authentication failed" in run("check", code=1, SOURCE_PASSWORD="wrong")
 
 
-def test_a_copy_that_ends_before_it_is_stopped_is_discarded_too(run):
-    run("copy")
-    run("discard")
-    assert (run.source.sql(LEFT), run.target.sql("SELECT to_regclass('writes')")) == ([], [(None,)])
+@pytest.mark.parametrize(("stopped", "table"), [("first", None), ("second", "writes")])
+def test_a_whole_copy_is_discarded_only_by_the_operation_that_has_made_it(run, stopped, table):
+    run("copy", OPERATION_ID="first")
+    run("discard", OPERATION_ID=stopped)
+    assert (run.source.sql(LEFT), run.target.sql("SELECT to_regclass('writes')")) == ([], [(table,)])
     assert "equal by checksum" in run("copy")
 
 

@@ -4603,7 +4603,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the operation that removes what the import has put at the source. The copy stays. */
+        /** @description Return the operation that removes what the import has put at the source. A copy that is complete stays. */
         post: operations["imports_cancel"];
         delete?: never;
         options?: never;

@@ -38,9 +38,13 @@ clean_source() {
 
 empty() {
   require check_target
-  admin sql -d postgres <<<"$(marking copy partial) DROP DATABASE IF EXISTS :\"db\" WITH (FORCE); CREATE DATABASE :\"db\" OWNER :\"app\";
+  admin sql -d postgres <<<"$(marking copy partial) $(marking operation "${OPERATION_ID:-}")
+    DROP DATABASE IF EXISTS :\"db\" WITH (FORCE); CREATE DATABASE :\"db\" OWNER :\"app\";
     ALTER ROLE :\"app\" BYPASSRLS; GRANT SET ON PARAMETER session_replication_role TO :\"app\""
 }
+
+# The declared extensions and rights went with the former database.
+declare_again() { [ ! -e /etc/postgresql/conf/declare.sh ] || PGHOST=$HOST bash /etc/postgresql/conf/declare.sh inside "$APP_DATABASE"; }
 
 # Creates what takes a superuser before anything of the source exists. Reads the schema.
 create_extensions_and_roles() {
@@ -83,8 +87,7 @@ load() {
   empty
   "${dump[@]}" --schema-only "--snapshot=$1" | create_extensions_and_roles
   "${dump[@]}" "--snapshot=$1" "${left_out[@]}" | options="-c synchronous_commit=off" restore
-  # The declared extensions and rights went with the former database.
-  [ ! -e /etc/postgresql/conf/declare.sh ] || PGHOST=$HOST bash /etc/postgresql/conf/declare.sh inside "$APP_DATABASE"
+  declare_again
   # Queries find their tables by the search path that the source's user had.
   path=$(theirs sql <<<"SELECT substr(setting, 13) FROM pg_db_role_setting, unnest(setconfig) setting WHERE setting LIKE 'search\\_path=%'
     AND setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database())) AND setrole IN (0, quote_ident(session_user)::regrole)
@@ -277,18 +280,22 @@ case $1:$state in
   copy:* | finish:* | reopen:*) "$1" ;;
   cancel:* | discard:*)
     reopen
+    left=none
     case $1:$state in
-      discard:partial | discard:whole) empty ;;
+      discard:partial | discard:whole)
+        # The whole copy of an earlier operation stays, and the next one may replace it.
+        if [[ $state = whole && $(marked operation) != "${OPERATION_ID:-}" ]]; then left=whole; else empty; declare_again; fi ;;
       cancel:partial) echo "warning: The copy in this service is incomplete." ;;
     esac
     unsubscribe
-    admin sql <<<"$rights_taken $(marking copy none)" ;;
+    admin sql <<<"$rights_taken $(marking copy $left)" ;;
   file:*)
     require check_file
     echo "step: Loading the file"
     empty
     unpacked --schema-only | create_extensions_and_roles
     unpacked | restore
+    declare_again
     cut_over
     FOLLOWS=no end_import ;;
 esac

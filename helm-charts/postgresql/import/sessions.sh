@@ -33,6 +33,7 @@ hold() {
 
 # What the import knows of itself is kept where only the superuser can change it, and where it outlasts the database.
 #   copy: partial, whole, or live from the cut-over on, after which nothing is copied any more.   fence: up while it has made the source read-only.
+#   operation: the one that has made the copy.
 mark() { admin sql -d postgres <<<"$(marking "$@")"; }
 marking() { echo "ALTER ROLE postgres IN DATABASE postgres SET anywhere.$1 = '$name $2';"; }
 marked() { admin sql -d postgres <<<"SELECT substring(current_setting('anywhere.$1', true) FROM '^$name (.*)')"; }

@@ -82,7 +82,7 @@ class CancelImport(ApiView):
 
     @extend_schema(operation_id="imports_cancel", request=serializers.CancelImportIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the operation that removes what the import has put at the source. The copy stays."""
+        """Return the operation that removes what the import has put at the source. A copy that is complete stays."""
         service = get_service(request.user, id, to="change")
         operation = actions.request_cancel(service, request.user, **self.read(serializers.CancelImportIn))
         return self.accepted(OperationOut(operation).data)

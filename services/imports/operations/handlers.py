@@ -101,7 +101,8 @@ def _copy(run: Run) -> None:
 
 
 def _discard(run: Run) -> str:
-    if load(run).stage == ImportStage.COPYING:
+    has_begun_copy = any(step["name"] == "copy" and step["started_at"] for step in run.steps)
+    if has_begun_copy and load(run).stage == ImportStage.COPYING:
         _clean(run, "discard")
         if load(run).stage == ImportStage.COPYING:
             save(run, stage=ImportStage.CHECKED, received_bytes=None)

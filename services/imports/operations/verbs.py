@@ -52,7 +52,7 @@ def run_verb(run: Run, verb: str, step: str) -> None:
         if kubernetes.find(ref) is None:
             _stop_jobs(run, kubernetes, service)
         if kubernetes.find(ref) is None or not kubernetes.find(Ref.named("Secret", f"{ref.name}-files", ref.namespace)):
-            _start(kubernetes, row, manifest, ref, verb)
+            _start(run, kubernetes, manifest, ref, verb)
         output = VerbOutput(run, kubernetes, step)
 
         def has_ended(job: Object, pod: Object) -> bool:
@@ -86,7 +86,8 @@ def _stop_jobs(run: Run, kubernetes: KubernetesGateway, service: Service) -> Non
         run.sleep(0.5)
 
 
-def _start(kubernetes: KubernetesGateway, row: ServiceImport, manifest: Sequence[Object], ref: Ref, verb: str) -> None:
+def _start(run: Run, kubernetes: KubernetesGateway, manifest: Sequence[Object], ref: Ref, verb: str) -> None:
+    row = load(run)
     service, declared = row.service, selectors.declared(row.service)
     pods = live_objects.read_live_objects(kubernetes, manifest, service.namespace, events=False).pods
     if not declared or (client := hooks.client_of(declared, manifest, pods)) is None:
@@ -96,7 +97,7 @@ def _start(kubernetes: KubernetesGateway, row: ServiceImport, manifest: Sequence
         **{f"SOURCE_{part.upper()}": text for part, text in (row.login or {}).items()},
         "IMPORT_ID": row.pk.hex[-12:], "FOLLOWS": "yes" if row.follows else "no", "FILE": rules.FILE,
         "FILE_BYTES": str(row.file_bytes), "DISK_BYTES": f"{quantities.number(next(iter(sizes), 0)):.0f}",
-        "REPLACE": "yes" if row.stage in BEGUN else "no",
+        "REPLACE": "yes" if row.stage in BEGUN else "no", "OPERATION_ID": run.operation.pk.hex,
     }  # fmt: skip
     meta: Object = {"name": ref.name, "namespace": ref.namespace, "labels": {rules.LABEL: str(service.pk)}}
     files = {PurePosixPath(path).name: text for path, text in declared["texts"].items()}

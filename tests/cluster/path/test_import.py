@@ -85,7 +85,10 @@ def test_a_dump_file_is_sent_in_parts(aw, name, source, sql, tmp_path):
     file = tmp_path / "shop.dump"
     subprocess.run([PROGRAMS / "pg_dump", "--format=custom", f"--file={file}", source.uri()], check=True)
     assert file.stat().st_size > 8 * 10**6
-    assert "was imported from a dump file" in aw.run("import", name, "--cluster", "real", "--file", str(file))
+    done(aw, "install", "postgresql", name, *SMALL)
+    done(aw, "users", "create", name, "bi", "--access", "read")
+    assert "was imported from a dump file" in aw.run("import", name, "--file", str(file))
+    assert sql("SELECT has_table_privilege('bi', 'noise', 'SELECT')") == ["t"]
     checksum = "SELECT md5(string_agg(md5, '' ORDER BY n)) FROM noise"
     assert [tuple(sql(checksum))] == source.sql(checksum)
     again = aw.json("import", name, "--file", str(file), code=None)

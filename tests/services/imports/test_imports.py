@@ -112,6 +112,14 @@ def test_a_failed_copy_is_discarded_and_alerts_if_that_fails(world, service, cle
     assert len(list(observations.stalled_imports([], timezone.now()))) == alerts
 
 
+def test_a_failed_check_does_not_discard_what_an_earlier_copy_has_left(world, service):
+    world.cell.printed |= {"copy": (1, ["The disk is full."]), "discard": (1, ["No route."])}
+    run(world, service, uri=URI)
+    world.cell.printed["check"] = (1, ["blocker: Wrong password."])
+    assert run(world, service).error["kept"] == "The source and the service are as they were."
+    assert world.cell.ran_verbs == ["check", "copy", "discard", "check"]
+
+
 @pytest.mark.parametrize(("reopening", "stage"), [([], "copied"), (["finished: yes"], "finished")])
 def test_a_failed_finish_reopens_the_source_unless_it_had_cut_over(world, service, reopening, stage):
     world.cell.printed |= {"finish": (1, ["It broke."]), "reopen": (0, reopening)}

@@ -196,7 +196,7 @@ def cancel(
     wait: Waits = True,
     timeout: Timeout = 900,
 ) -> int:
-    """End an import, and remove what it has put at the source. The copy stays."""
+    """End an import, and remove what it has put at the source. A copy that is complete stays."""
     client = connected()
     service = client.service(name, cluster, namespace)
     operation = client.post(f"services/{service['id']}/import/cancel/", {"source_is_gone": source_is_gone})
