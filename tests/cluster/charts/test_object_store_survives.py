@@ -82,10 +82,13 @@ def test_several_servers_run_with_platform_assigned_user_ids(objects: Release) -
     assert_runs_with_assigned_ids(objects)
 
 
+def shell(objects: Release, command: str) -> str:
+    return objects.execute("many-volume-0", "sh", "-c", '. /etc/anywhere/admin.sh; shell "$0"', command)
+
+
 def room(objects: Release) -> int:
     """Return the total number of volumes that the volume servers may hold; nothing else reveals an empty server."""
-    output = objects.execute("many-volume-0", "sh", "-c", ". /etc/anywhere/admin.sh; shell volume.list")
-    found = re.search(r"volume:\d+/(\d+)", output)
+    found = re.search(r"volume:\d+/(\d+)", shell(objects, "volume.list"))
     return int(found[1]) if found else 0
 
 
@@ -97,10 +100,14 @@ def test_adding_and_removing_a_volume_server_and_an_s3_server_loses_nothing(obje
         seconds = objects.bring_up({**four, "replicas": 3}, "standard")
         assert len(objects.staying()) == 3
         eventually(lambda: room(objects) > before, "the masters know of the new server", 240)
+        # The masters choose servers at random, and could leave the new one empty.
+        added = f"many-volume-3.many-volume-headless.{objects.namespace}.svc.cluster.local:8080"
+        shell(objects, f"volume.grow -collection=data -count=1 -dataNode={added}")
+        ledger.wait_for(50)
         client = connected(objects)
         for bucket in BUCKETS[1:]:
             client.put_object(Bucket=bucket, Key="word", Body=bucket.encode())
-        files = ["sh", "-c", "ls /data/volumes/*.dat | wc -l"]
+        files = ["sh", "-c", "ls /data/volumes/data_*.dat | wc -l"]
         assert int(objects.execute("many-volume-3", *files)) > 0, "the new server holds nothing"
         answer = objects.apply(objects.external, "standard")
         assert answer.returncode != 0
