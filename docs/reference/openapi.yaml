@@ -6191,8 +6191,12 @@ paths:
       - token: []
       - cookieAuth: []
       responses:
-        '204':
-          description: No response body
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Join'
+          description: ''
         default:
           content:
             application/problem+json:
@@ -18806,8 +18810,12 @@ paths:
       - token: []
       - cookieAuth: []
       responses:
-        '204':
-          description: No response body
+        '200':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SupportRequest'
+          description: ''
         default:
           content:
             application/problem+json:

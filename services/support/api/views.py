@@ -155,7 +155,7 @@ class OneSupport(ApiView):
         """Return the request with its messages, and who looked at what."""
         return self.show(SupportRequestOut, access.get_own(request.user, id, to="view"))
 
-    @extend_schema(operation_id="support_end", request=EmptyIn, responses=SupportRequestOut)
+    @extend_schema(operation_id="support_end", request=EmptyIn, responses={200: SupportRequestOut})
     def delete(self, request: ApiRequest, id: UUID) -> Response:
         """End the request: the provider sees nothing from now on. Messages and views stay."""
         return self.show(SupportRequestOut, requests.end(access.get_own(request.user, id), request.user))

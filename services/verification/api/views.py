@@ -67,6 +67,6 @@ class Downloads(ApiView):
     def get(self, request: ApiRequest) -> Response:
         """Return the images, Python packages and jars that the newest versions of packages fetch."""
         cluster, packages = request.query_params.get("cluster"), request.query_params.getlist("package")
-        facts = facts_of(get_cluster(request.user, cluster)) if cluster else {}
+        facts = {} if cluster is None else facts_of(get_cluster(request.user, cluster))
         rows = selectors.downloads(request.user, list(filter(None, packages)), facts.get("image_mirror", ""))
         return self.show(DownloadsOut, {"results": rows})

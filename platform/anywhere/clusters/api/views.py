@@ -79,7 +79,7 @@ class JoinDetail(ApiView):
         organization = organizations.get_organization(request.user, org, to="change", is_used=False)
         return self.show(shapes.JoinOut, access.get_join(organization, id))
 
-    @extend_schema(operation_id="clusters_join_cancel", responses=shapes.JoinOut)
+    @extend_schema(operation_id="clusters_join_cancel", responses={200: shapes.JoinOut})
     def delete(self, request: ApiRequest, org: str, id: UUID) -> Response:
         """Invalidate the command; this has no effect if it was already run."""
         organization = organizations.get_organization(request.user, org, to="change")
