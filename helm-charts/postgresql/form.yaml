@@ -134,7 +134,7 @@ properties:
           pattern: ^[a-z][a-z0-9_-]{0,38}[a-z0-9]$
           words: 2 to 40 lowercase letters, digits, hyphens and underscores that begin with a letter, and no name that PostgreSQL or the chart uses
           not: {pattern: "^(postgres|replicator|pgbouncer|public|none)$|^pg_|_(b|owner|readers|writers)$|(^|[-_])binding$"}
-        access: {type: string, title: Access, description: "If omitted: write.", enum: [read, write, owner]}
+        access: {type: string, title: Access, description: "If omitted: write. With granted it has only what SQL grants it.", enum: [read, write, owner, granted]}
         database: {type: string, title: Database, description: "If omitted: auth.database."}
   databases:
     type: array

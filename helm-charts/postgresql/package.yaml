@@ -156,7 +156,7 @@ standby:
   takesOver: [users, databases, extensions, logins, auth.loginPasswords, tls.authority]
 defaults: {tls: {enabled: true}}
 users:
-  access: {read: {access: read}, write: {access: write}, owner: {access: owner}}
+  access: {read: {access: read}, write: {access: write}, owner: {access: owner}, granted: {access: granted}}
   forBindings: true
   sessions: [bash, /etc/postgresql/conf/report.sh, closing]
   internal: [auth.adminPassword, auth.replicationPassword]
@@ -247,7 +247,11 @@ download:
 import:
   - schemes: [postgresql, postgres]
     takesFiles: true
-    files: [import/import.sh, import/sessions.sh, import/check.sh, import/check.sql, import/portable.awk]
+    excludesSchemas: true
+    files: [
+      import/import.sh, import/sessions.sh, import/check.sh, import/source.sh, import/load.sh, import/dump.awk, import/check.sql, import/database.sql,
+      import/prepare.sql, import/revoke.sql, import/access.sql, import/settings.sql, import/warnings.sql, import/describe.sql,
+    ]
     command: bash /import/import.sh
     lag:
       - bash

@@ -20,7 +20,13 @@ from services.imports.models import BEGUN, ENDED, ImportStage, ServiceImport
 
 @transaction.atomic
 def request_import(
-    service: Service, user: User, *, uri: str = "", file_bytes: int = 0, check_only: bool = False
+    service: Service,
+    user: User,
+    *,
+    uri: str = "",
+    file_bytes: int = 0,
+    check_only: bool = False,
+    excluded_schemas: list[str] | None = None,
 ) -> Operation:
     """Return the operation that checks a source and copies it. Without a source, the one that is known is used."""
     service = service_requests.lock_present(service)
@@ -34,6 +40,8 @@ def request_import(
         row = ServiceImport(service=service)
     if file_bytes and not declared.get("takesFiles"):
         raise errors.InvalidSource.of_field("file_bytes", errors.NO_FILES)
+    if excluded_schemas and not declared.get("excludesSchemas"):
+        raise errors.InvalidSource.of_field("excluded_schemas", errors.NO_SCHEMAS)
     if (file_bytes and (uri or check_only)) or not (uri or file_bytes or row.login):
         raise errors.InvalidSource.of_field("uri", errors.NO_SOURCE)
     try:
@@ -43,6 +51,8 @@ def request_import(
     source = rules.address(login) if login else ""
     if row.stage in BEGUN and (source != row.source or check_only):
         raise errors.unfinished(service.name)
+    if excluded_schemas is not None or source != row.source:
+        row.excluded_schemas = sorted(set(excluded_schemas or ()))
     row.login, row.source, row.file_bytes, row.received_bytes = login, source, file_bytes, None
     row.stage = row.stage if row.stage in BEGUN else ImportStage.NEW
     row.save()

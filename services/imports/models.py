@@ -32,6 +32,7 @@ class ServiceImport(Row):
     service = models.OneToOneField(Service, on_delete=models.CASCADE, related_name="+")
     source = models.CharField(max_length=600, blank=True)  # its address without the password
     login_blob = SealedField()  # rules.source_of; deleted at the end
+    excluded_schemas = models.JSONField(default=list, blank=True)
     file_bytes = models.BigIntegerField(default=0)
     received_bytes = models.BigIntegerField(null=True, blank=True)  # set while its job waits for the file
     stage = models.CharField(max_length=10, choices=ImportStage.choices, default=ImportStage.NEW)

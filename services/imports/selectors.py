@@ -51,4 +51,8 @@ def importing_packages(organization: Organization) -> list[dict[str, Any]]:
 
 def sources_of(entry: rules.Declared) -> dict[str, Any]:
     """Return what an entry of `import` reads."""
-    return {"schemes": entry.get("schemes", []), "takes_files": entry.get("takesFiles", False)}
+    return {
+        "schemes": entry.get("schemes", []),
+        "takes_files": entry.get("takesFiles", False),
+        "excludes_schemas": entry.get("excludesSchemas", False),
+    }

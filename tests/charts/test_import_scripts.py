@@ -3,27 +3,14 @@
 from __future__ import annotations
 
 import gzip
-import os
-import signal
 import subprocess
-from dataclasses import dataclass
-from pathlib import Path
 
 import psycopg2
 import pytest
 
-from anywhere.launcher.paths import ROOT
 from services.imports import rules
-from tests.support.import_sources import (
-    AWKWARD,
-    LEFT,
-    PASSWORD,
-    PROGRAMS,
-    OutsideServer,
-    needs_postgresql,
-    outside_server,
-    writing,
-)
+from tests.support.import_sources import AWKWARD, LEFT, PASSWORD, PROGRAMS, needs_postgresql, outside_server, writing
+from tests.support.postgresql_importer import importing
 from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.ci, needs_postgresql]
@@ -32,37 +19,6 @@ RIGHTS = (
     "SELECT rolbypassrls, has_parameter_privilege(oid, 'session_replication_role', 'SET'), "
     "(SELECT count(*) FROM pg_subscription) FROM pg_roles WHERE rolname = 'app'"
 )
-
-
-@dataclass
-class Importer:
-    source: OutsideServer
-    target: OutsideServer
-    folder: Path
-
-    def start(self, verb, **variables):
-        login = rules.source_of(self.source.uri(), ["postgres"]) if "FILE" not in variables else {}
-        environment = {
-            **{f"SOURCE_{part.upper()}": text for part, text in login.items()}, "PATH": f"{PROGRAMS}:/usr/bin:/bin",
-            "HOST": self.target.host, "PGPORT": str(self.target.port), "APP_USER": "app", "APP_DATABASE": "app",
-            "AUTH_FOLDER": str(self.folder), "TMPDIR": str(self.folder), "IMPORT_ID": "0a", "FOLLOWS": "yes",
-            "REPLACE": "no", "DISK_BYTES": "5000000000", **variables,
-        }  # fmt: skip
-        command, pipes = ["bash", ROOT / "helm-charts/postgresql/import/import.sh", verb], subprocess.PIPE
-        return subprocess.Popen(
-            command, env=environment, stdout=pipes, stderr=subprocess.STDOUT, text=True, start_new_session=True
-        )
-
-    def __call__(self, verb, code=0, **variables):
-        with self.start(verb, **variables) as process:
-            output = process.communicate(timeout=60)[0]
-        assert (process.returncode, "secret" in output) == (code, False), output
-        return output
-
-    def kill(self, verb, when):
-        with self.start(verb) as process:
-            assert any(when in line for line in process.stdout)
-            os.killpg(process.pid, signal.SIGKILL)
 
 
 @pytest.fixture(scope="module")
@@ -74,14 +30,9 @@ def servers():
 
 @pytest.fixture
 def run(servers, tmp_path):
-    for name in ("password", "admin-password"):
-        (tmp_path / name).write_text(PASSWORD)
-    for server in servers:
-        server.reset()
-    servers[0].sql(AWKWARD)
-    yield (importer := Importer(*servers, tmp_path))
-    importer("cancel")
-    servers[1].sql("ALTER ROLE postgres IN DATABASE postgres RESET ALL", "postgres")
+    with importing(*servers, tmp_path) as importer:
+        importer.source.sql(AWKWARD)
+        yield importer
 
 
 def test_an_import_that_is_killed_at_each_step_ends_with_every_acknowledged_write(run):
@@ -186,13 +137,15 @@ def test_data_that_the_import_has_not_written_is_never_deleted(run):
     ("options", "saved"),
     [
         (["--format=custom"], bytes),
+        (["--format=custom"], gzip.compress),
+        (["--format=tar"], gzip.compress),
         (["--clean", "--create"], gzip.compress),
         (["--column-inserts"], bytes),
         ([], lambda dump: b"\xef\xbb\xbf" + dump.replace(b"\n", b"\r\n")),
     ],
-    ids=["custom", "compressed", "inserts", "windows"],
+    ids=["custom", "compressed custom", "compressed tar", "compressed", "inserts", "windows"],
 )
-def test_a_dump_is_loaded_without_its_owners_and_privileges(run, options, saved):
+def test_a_dump_is_loaded_however_it_was_saved(run, options, saved):
     odd = '''TABLE "Odd ""one"."a.b* 'c"'''
     run.source.sql(f"UPDATE {odd[6:]} SET text = E'a\\r\\nb'" if "--column-inserts" in options else "SELECT")
     dump = subprocess.run([PROGRAMS / "pg_dump", *options, run.source.uri()], capture_output=True, check=True).stdout

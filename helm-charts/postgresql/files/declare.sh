@@ -1,6 +1,6 @@
 #!/bin/bash
 # Makes the server match the file `declarations`: declare.sh all | inside DATABASE. It drops users, and never a database or an extension.
-#   database NAME OWNER | extension NAME | user NAME DATABASE main|owner|write|read | login NAME USER [PASSWORD]
+#   database NAME OWNER | extension NAME | user NAME DATABASE main|owner|write|read|granted | login NAME USER [PASSWORD]
 # A user is a role, and also its own first login. Its second login is a member of it. A login without a password is closed.
 set -euo pipefail
 auth=${AUTH_FOLDER:-/etc/postgresql/auth}
@@ -18,7 +18,7 @@ CREATE TEMP TABLE lines AS SELECT n, string_to_array(btrim(line), ' ') AS word F
 CREATE TEMP VIEW databases AS SELECT n, word[2] AS name, word[3] AS owner, left(word[2], 55) || '_readers' AS read, left(word[2], 55) || '_writers' AS write
   FROM lines WHERE word[1] = 'database';
 CREATE TEMP VIEW users AS SELECT word[2] AS name, word[3] AS database, word[4] AS access, owner,
-  CASE word[4] WHEN 'read' THEN read WHEN 'write' THEN write ELSE owner END AS grouping FROM lines JOIN databases ON name = word[3] WHERE word[1] = 'user';
+  CASE word[4] WHEN 'read' THEN read WHEN 'write' THEN write WHEN 'granted' THEN NULL ELSE owner END AS grouping FROM lines JOIN databases ON name = word[3] WHERE word[1] = 'user';
 CREATE TEMP VIEW logins AS SELECT word[2] AS name, word[3] AS of, word[4] AS password, access, CASE access WHEN 'owner' THEN owner ELSE name END AS acts_as
   FROM lines JOIN users ON name = word[3] WHERE word[1] = 'login';
 CREATE TEMP VIEW unlisted AS SELECT rolname::text AS name FROM pg_roles WHERE shobj_description(oid, 'pg_authid') = :'mark' AND rolname NOT IN (SELECT name FROM logins);
@@ -30,11 +30,15 @@ roles() {
 BEGIN;
 SELECT format('CREATE ROLE %I', name) FROM (SELECT owner FROM databases UNION SELECT grouping FROM users UNION SELECT name FROM logins) AS roles(name)
   WHERE name NOT IN (SELECT rolname FROM pg_roles) \gexec
+-- The main user is a member of the roles that an import has made.
+SELECT format('DO $$BEGIN RAISE %L; END$$', format('The role %s has come with an import. It can be a user of %s with the access granted, read or write.', users.name, main.name))
+  FROM users, databases main WHERE n = 1 AND access <> 'main' AND (access = 'owner' OR database <> main.name) AND pg_has_role(main.owner, users.name, 'MEMBER') \gexec
 SELECT format('COMMENT ON ROLE %I IS %L', name, :'mark') FROM logins WHERE name <> of OR access <> 'main' \gexec
 SELECT format('REVOKE %I FROM %I', role.rolname, name) FROM users JOIN pg_roles own ON own.rolname = name JOIN pg_auth_members ON member = own.oid
-  JOIN pg_roles role ON role.oid = roleid WHERE access <> 'main' AND role.rolname <> grouping
+  JOIN pg_roles role ON role.oid = roleid WHERE access <> 'main' AND role.rolname IS DISTINCT FROM grouping
+  AND coalesce(shobj_description(role.oid, 'pg_authid'), '') NOT LIKE 'Imported into %'
   AND (role.rolname ~ '_(owner|readers|writers)$' OR role.rolname IN (SELECT owner FROM databases)) \gexec
-SELECT format('GRANT %I TO %I', grouping, name) FROM users WHERE access <> 'main' \gexec
+SELECT format('GRANT %I TO %I', grouping, name) FROM users WHERE access NOT IN ('main', 'granted') \gexec
 SELECT format('GRANT %I TO %I', of, name) FROM logins WHERE name <> of \gexec
 SELECT format('ALTER ROLE %I %s PASSWORD %L', name, CASE WHEN password IS NULL THEN 'NOLOGIN' ELSE 'LOGIN' END, password) FROM logins \gexec
 SELECT format('ALTER ROLE %I NOLOGIN', name) FROM unlisted \gexec
@@ -63,6 +67,7 @@ SELECT format('DO $$BEGIN RAISE %L; END$$', format('The database %s uses the ext
   FROM pg_extension WHERE :'shipped' <> '' AND strpos(:'shipped', '/' || extname || '.control') = 0 \gexec
 SELECT format('CREATE EXTENSION IF NOT EXISTS %I %s CASCADE', word[2], (SELECT 'SCHEMA public' FROM pg_available_extension_versions
   WHERE name = word[2] AND schema IS NULL LIMIT 1)) FROM lines WHERE word[1] = 'extension' ORDER BY n \gexec
+SELECT format('GRANT CONNECT ON DATABASE %I TO %I', database, name) FROM users WHERE database = current_database() AND access = 'granted' \gexec
 CREATE TEMP VIEW rights AS SELECT DISTINCT grouping, owner, CASE access WHEN 'read' THEN 'SELECT' ELSE 'SELECT, INSERT, UPDATE, DELETE' END AS tables,
   CASE access WHEN 'read' THEN 'SELECT' ELSE 'SELECT, USAGE, UPDATE' END AS sequences FROM users WHERE database = current_database() AND access IN ('read', 'write');
 SELECT format('GRANT CONNECT ON DATABASE %I TO %I', current_database(), grouping), format('ALTER DEFAULT PRIVILEGES FOR ROLE %I GRANT USAGE ON SCHEMAS TO %I', owner, grouping),

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154  # import.sh sources it
-# The checks before an import. They change nothing on either side.
+# The checks before an import. They change nothing at the source, and leave nothing here.
 
 # Prints a blocker if the database has anything that this import has not put there.
 check_target() {
@@ -31,20 +31,37 @@ check_source() {
     echo "blocker: Logging in at the source failed: $(tr -s '\n\t' ' ' <<<"${answer#psql: error: }")"
     return
   fi
+  exclude_source_schemas
   ! theirs sql -d replication=database -c IDENTIFY_SYSTEM >/dev/null 2>&1 || replicates=true
   theirs sql -v "tables=$tables" -v "disk=$DISK_BYTES" -v "replicates=$replicates" -v "available=$(available)" \
     -v "own_major=$(admin sql <<<"SELECT current_setting('server_version_num')::int / 10000")" -f "$here/check.sql"
 }
 
+# Loads the source's schema into a scratch database, as the copy will, and compares the two.
+rehearse() {
+  echo "step: Loading the schema for a trial"
+  exclude_source_schemas >/dev/null  # the check has named them
+  survey_source
+  drop_database $scratch
+  undo="drop_database $scratch"
+  APP_DATABASE=$scratch load dump --schema-only
+  APP_DATABASE=$scratch compare_catalogs
+  drop_database $scratch
+}
+
 # Prints the file as SQL; takes options of pg_restore.
 unpacked() {
-  if [[ $(head -c 5 "$FILE" | tr -d '\0') = PGDMP || $(head -c 7 "$FILE" | tr -d '\0') = toc.dat ]]; then pg_restore --no-owner --no-acl --no-tablespaces -f - "$@" "$FILE"
-  else gzip -dcf "$FILE"; fi
+  local start restore=(pg_restore --no-tablespaces -f - "$@")
+  start=$(head -c 7 <(gzip -dcf "$FILE") | tr -d '\0')
+  if [[ $start != PGDMP* && $start != toc.dat ]]; then gzip -dcf "$FILE"
+  elif [ "$(head -c 2 "$FILE")" = $'\037\213' ]; then "${restore[@]}" < <(gzip -dc "$FILE")
+  else "${restore[@]}" "$FILE"; fi
 }
 
 check_file() {
   local marks
-  marks=$(unpacked --schema-only | grep -aoE '^(-- PostgreSQL database (cluster dump|dump complete|dump)|CREATE TABLE|create table)' | sort -u) || true
+  # shellcheck disable=SC2016  # awk's variables
+  marks=$(facts '$1 == "mark" && $4 != "extensions" {print $4}')
   if [[ $marks = *cluster* ]]; then echo "blocker: This is a dump of a whole server. Dump one database with pg_dump."
   elif [[ $marks = *dump* && $marks != *complete* ]]; then echo "blocker: The dump breaks off before its end."
   elif [ -z "$marks" ]; then echo "blocker: This is no dump that this server can read. Make one with pg_dump, in the custom format or as SQL in UTF-8."; fi

@@ -13,32 +13,16 @@ SELECT format('blocker: The volume of %s is too small for the data and its WAL. 
   WHERE :disk > 0 AND :'size'::bigint * 1.1 + least(:'size'::bigint, 2 ^ 30) > :disk;
 :tables SELECT 'blocker: This user cannot read all rows of these tables. Use their owner, or a user with BYPASSRLS: ' || string_agg(title, ', ')
   FROM tables WHERE NOT has_table_privilege(oid, 'SELECT') OR row_security_active(oid) HAVING count(*) > 0;
-SELECT 'blocker: The schema uses extensions that this service lacks: ' || string_agg(extname, ', ') FROM pg_extension e
-  WHERE extname <> ALL (:'available'::name[]) AND EXISTS (
-    SELECT FROM pg_depend part JOIN pg_depend use ON (use.refclassid, use.refobjid, use.deptype) = (part.classid, part.objid, 'n')
-    WHERE part.deptype = 'e' AND part.refobjid = e.oid AND use.classid <> 'pg_extension'::regclass AND NOT EXISTS (
-      SELECT FROM pg_depend own WHERE own.deptype = 'e' AND own.objid IN (use.objid, (SELECT ev_class FROM pg_rewrite WHERE oid = use.objid)))
-  ) HAVING count(*) > 0;
-SELECT format('warning: The extension %s is left out, because this service lacks it.', extname) FROM pg_extension WHERE extname <> ALL (:'available'::name[]);
 SELECT 'note: Extensions: ' || string_agg(extname, ', ') FROM pg_extension WHERE extname = ANY (:'available'::name[]) AND extname <> 'plpgsql' HAVING count(*) > 0;
 
-SELECT format('note: It becomes the database %s on PostgreSQL %s, and all of it belongs to the user %s. Other users and their privileges are not imported.',
-  :'db', :own_major, :'app');
+SELECT format('note: It becomes the database %s on PostgreSQL %s.', :'db', :own_major);
 SELECT 'warning: The connection to the source is not encrypted.' FROM pg_stat_ssl WHERE pid = pg_backend_pid() AND NOT ssl;
-SELECT format('warning: The source sorts text as %s, and this service as en_US.utf8.', datcollate)
-  FROM pg_database WHERE datname = current_database() AND datcollate !~* '^en_US\.utf-?8$';
-SELECT 'warning: These settings of the database or the user are not imported: ' || string_agg(DISTINCT split_part(setting, '=', 1), ', ')
-  FROM pg_db_role_setting, unnest(setconfig) setting WHERE setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))
-    AND setrole IN (0, quote_ident(session_user)::regrole) AND setting NOT LIKE 'search\_path=%' HAVING count(*) > 0;
-SELECT 'warning: These are not imported: ' || string_agg(what, ', ') FROM (
-  SELECT 'event trigger ' || evtname FROM pg_event_trigger
-  UNION ALL SELECT 'publication ' || pubname FROM pg_publication WHERE pubname <> :'name'
-  UNION ALL SELECT 'subscription ' || subname FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database()
-) left_out (what) HAVING count(*) > 0;
-SELECT 'blocker: Only a superuser may create these. Drop them, or import a dump file without them: ' || string_agg(what, ', ') FROM (
-  SELECT 'foreign server ' || srvname, oid FROM pg_foreign_server
-  UNION ALL SELECT 'function ' || proname, p.oid FROM pg_proc p JOIN pg_language l ON l.oid = prolang WHERE NOT lanpltrusted AND p.oid >= 16384 AND prokind <> 'a'
-) superuser (what, id) WHERE NOT EXISTS (SELECT FROM pg_depend WHERE objid = id AND deptype IN ('e', 'i')) HAVING count(*) > 0;
+SELECT 'warning: These subscriptions are not imported: ' || string_agg(subname, ', ')
+  FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database() HAVING count(*) > 0;
+:tables SELECT format('warning: This user bypasses row-level security, and %s will not. The policies of these tables bind their owner too: %s', :'app', string_agg(title, ', '))
+  FROM tables WHERE relrowsecurity AND relforcerowsecurity AND NOT row_security_active(oid) HAVING count(*) > 0;
+SELECT 'blocker: Only a superuser may create these. Drop them, or import a dump file without them: ' || string_agg('foreign server ' || srvname, ', ')
+  FROM pg_foreign_server s WHERE NOT EXISTS (SELECT FROM pg_depend WHERE objid = s.oid AND deptype IN ('e', 'i')) HAVING count(*) > 0;
 SELECT 'warning: This user does not own the database, so it cannot make it read-only. Stop all its clients yourself before you finish.'
   FROM pg_database WHERE datname = current_database() AND NOT pg_has_role(datdba, 'USAGE');
 

@@ -9,20 +9,20 @@ here=$(dirname "$0") work=$(mktemp -d)
 . "$here/sessions.sh"
 # shellcheck source=check.sh
 . "$here/check.sh"
-dump=(theirs pg_dump --no-owner --no-acl --no-tablespaces --encoding=UTF8) begin="BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;"
+# shellcheck source=load.sh
+. "$here/load.sh"
+# shellcheck source=source.sh
+. "$here/source.sh"
+begin="BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;"
 undo=:
 trap 'code=$?; rm -rf "$work"; [ $code = 0 ] || { $undo; exit 1; }' EXIT
-
-portable() { LC_ALL=C awk -f "$here/portable.awk"; }
-schema_digest() { "${dump[@]}" --schema-only "$@" | portable | grep -avE '^(--|$)' | md5sum; }
-# Runs SQL as the application's user. It may not use the commands of psql, which could read the superuser's password.
-restore() { { printf '\\restrict %s\n' "$(od -An -N16 -tx1 /dev/urandom | tr -d ' ')"; portable; } | owner psql -Xqw -v ON_ERROR_STOP=1 -v VERBOSITY=terse >/dev/null; }
 
 unsubscribe() {
   admin sql <<<"SELECT format(statement, subname) FROM pg_subscription, unnest(ARRAY['ALTER SUBSCRIPTION %I DISABLE',
     'ALTER SUBSCRIPTION %I SET (slot_name = NONE)', 'DROP SUBSCRIPTION %I']) statement WHERE subname = :'name' \\gexec"
 }
-rights_taken="ALTER ROLE :\"app\" NOBYPASSRLS; REVOKE SET ON PARAMETER session_replication_role FROM :\"app\"; DROP ROLE IF EXISTS :name;"
+rights_taken="SELECT format('ALTER ROLE %I NOBYPASSRLS', rolname) FROM pg_roles WHERE rolbypassrls AND NOT rolsuper AND pg_has_role(:'app', oid, 'USAGE') \\gexec
+  REVOKE SET ON PARAMETER session_replication_role FROM :\"app\"; DROP ROLE IF EXISTS :name;"
 
 clean_source() {
   [ -n "${SOURCE_HOST:-}" ] || return 0
@@ -36,41 +36,14 @@ clean_source() {
   stop "The source may still have the replication slot and the publication $name, and a slot fills its disk. $(<"$work/clean")"
 }
 
-empty() {
+drop_copy() {
   require check_target
-  admin sql -d postgres <<<"$(marking copy partial) $(marking operation "${OPERATION_ID:-}")
-    DROP DATABASE IF EXISTS :\"db\" WITH (FORCE); CREATE DATABASE :\"db\" OWNER :\"app\";
-    ALTER ROLE :\"app\" BYPASSRLS; GRANT SET ON PARAMETER session_replication_role TO :\"app\""
+  admin sql -d postgres <<<"$(marking copy partial) $(marking operation "${OPERATION_ID:-}") GRANT SET ON PARAMETER session_replication_role TO :\"app\""
+  drop_database "$APP_DATABASE"
 }
 
 # The declared extensions and rights went with the former database.
 declare_again() { [ ! -e /etc/postgresql/conf/declare.sh ] || PGHOST=$HOST bash /etc/postgresql/conf/declare.sh inside "$APP_DATABASE"; }
-
-# Creates what takes a superuser before anything of the source exists. Reads the schema.
-create_extensions_and_roles() {
-  local word='("([^"]|"")+"|[^ ",;]+)'
-  LC_ALL=C grep -aE '^CREATE (EXTENSION|POLICY) ' >"$work/needs" || [ $? = 1 ]
-  sed -nE "s/^CREATE EXTENSION (IF NOT EXISTS )?$word( WITH SCHEMA $word)?;\r?$/\2\t\5/p" "$work/needs" | while IFS=$'\t' read -r extension schema; do
-    admin sql -v "extension=$extension" -v "schema=${schema:-public}" <<'SQL'
-SELECT (parse_ident(:'extension'))[1] AS extension, (parse_ident(:'schema'))[1] AS schema, to_regnamespace(:'schema') IS NULL AS is_new \gset
-SELECT EXISTS (SELECT FROM pg_available_extensions WHERE name = :'extension') AS is_available \gset
-\if :is_available
-  SELECT format('CREATE SCHEMA %I AUTHORIZATION %I', :'schema', :'app') WHERE :'is_new' \gexec
-  CREATE EXTENSION IF NOT EXISTS :"extension" SCHEMA :"schema" CASCADE;
-  SELECT format('GRANT ALL ON %s TO %I', unnest(extconfig)::regclass, :'app') FROM pg_extension WHERE extname = :'extension' \gexec
-\else
-  SELECT format('warning: The extension %s is left out, because this service lacks it.', :'extension');
-\endif
-SQL
-  done
-  sed -nE 's/ (USING|WITH CHECK) \(.*//; s/;\r?$//; s/^CREATE POLICY .* TO //p' "$work/needs" | { grep -oE "$word" || true; } | sort -u | while IFS= read -r role; do
-    admin sql -v "role=$role" <<<"SELECT to_regrole(:'role') IS NULL AND lower(:'role') NOT IN ('public', 'current_user') AS is_new \\gset
-      \\if :is_new
-        SELECT format('CREATE ROLE %I', (parse_ident(:'role'))[1]) \\gexec
-        SELECT format('warning: Policies name the role %s. It was created without a login.', :'role');
-      \\endif"
-  done
-}
 
 # Prints options of pg_dump that leave out the rows of the tables with these IDs. Each option costs it requests, so one has many names.
 without_rows() {
@@ -80,19 +53,16 @@ without_rows() {
 }
 
 # Replaces the database with the source as of a snapshot.
-load() {
-  local left_out path
+load_source() {
+  local left_out
   without_rows "SELECT unnest(extconfig) FROM pg_extension WHERE extname <> ALL ('$(available)')" >"$work/left-out"
   mapfile -d '' left_out <"$work/left-out"
-  empty
-  "${dump[@]}" --schema-only "--snapshot=$1" | create_extensions_and_roles
-  "${dump[@]}" "--snapshot=$1" "${left_out[@]}" | options="-c synchronous_commit=off" restore
+  survey_source "--snapshot=$1"
+  drop_copy
+  load dump "--snapshot=$1" "${left_out[@]}"
+  mark owner "$source_owner"
+  compare_catalogs
   declare_again
-  # Queries find their tables by the search path that the source's user had.
-  path=$(theirs sql <<<"SELECT substr(setting, 13) FROM pg_db_role_setting, unnest(setconfig) setting WHERE setting LIKE 'search\\_path=%'
-    AND setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database())) AND setrole IN (0, quote_ident(session_user)::regrole)
-    ORDER BY setrole DESC, setdatabase DESC LIMIT 1")
-  [ -z "$path" ] || owner sql -v "path=$path" >/dev/null <<<"SELECT set_config('search_path', :'path', false); ALTER DATABASE :\"db\" SET search_path FROM CURRENT"
 }
 
 # Prints a line for each table and for the large objects, with a checksum that does not depend on the order of the rows.
@@ -130,6 +100,7 @@ copy() {
   unsubscribe 2>/dev/null || true  # a killed run may have left no database
   reopen
   clean_source
+  exclude_source_schemas
   if [ "$FOLLOWS" = yes ]; then
     theirs sql <<<"$tables SELECT format('CREATE PUBLICATION %I %s', :'name', 'FOR TABLE ' || string_agg('ONLY ' || title, ', ')) FROM tables WHERE is_followed \\gexec"
     echo "step: Waiting for the transactions that are open at the source"
@@ -142,7 +113,7 @@ copy() {
   fi
   echo "step: Copying the schema and the rows"
   began=$SECONDS
-  load "$snapshot"
+  load_source "$snapshot"
   echo "note: The copy took $((SECONDS - began)) s."
   [ "$FOLLOWS" = yes ] || echo "pause: $((SECONDS - began + 3))"
   compare copy "$snapshot" ""
@@ -219,10 +190,11 @@ copy_the_rest() {
   local options="-c session_replication_role=replica -c synchronous_commit=off"
   without_rows "$published UNION SELECT unnest(extconfig) FROM pg_extension" >"$work/left-out"
   mapfile -d '' left_out <"$work/left-out"
+  source_owner=$(marked owner)
   mark copy partial
   theirs sql <<<"$tables SELECT format('DELETE FROM ONLY %s;', title) FROM tables WHERE oid NOT IN ($published)" | restore
   owner sql >/dev/null <<<"SELECT format('SELECT pg_catalog.lo_unlink(%s)', oid) FROM pg_catalog.pg_largeobject_metadata \\gexec"
-  "${dump[@]}" --data-only "${left_out[@]}" 2> >(grep -vE 'circular|^pg_dump: (detail|hint): ' >&2) | restore
+  dump --data-only "${left_out[@]}" 2> >(grep -vE 'circular|^pg_dump: (detail|hint): ' >&2) | restore
 }
 
 cut_over() {
@@ -234,16 +206,18 @@ end_import() {
   unsubscribe
   admin sql <<<"$rights_taken"
   clean_source
-  if [ "$FOLLOWS" = yes ]; then
-    options="-c row_security=on" owner sql <<<"SELECT format('REFRESH MATERIALIZED VIEW %s', oid::regclass) FROM pg_class
-      WHERE relkind = 'm' AND relispopulated AND pg_has_role(relowner, 'USAGE') ORDER BY oid \\gexec" || echo "warning: Not all materialized views could be refreshed."
-  else analyze; fi
+  # The load has filled them past all policies.
+  options="-c row_security=on" owner sql -v "follows=$FOLLOWS" <<<"SELECT format('REFRESH MATERIALIZED VIEW %s', oid::regclass) FROM pg_class
+    WHERE relkind = 'm' AND relispopulated AND pg_has_role(relowner, 'USAGE') AND (:'follows' OR EXISTS (SELECT FROM pg_class WHERE relrowsecurity))
+    ORDER BY oid \\gexec" || echo "warning: Not all materialized views could be refreshed."
+  [ "$FOLLOWS" = yes ] || analyze
   echo "finished: yes"
 }
 
 finish() {
   local began digest
   undo=reopen
+  exclude_source_schemas
   refuse_other_writers
   if [ "$FOLLOWS" = yes ]; then
     digest=$(schema_digest)
@@ -256,7 +230,7 @@ finish() {
   began=${EPOCHREALTIME/[.,]/}
   fence
   refuse_other_writers
-  if [ "$FOLLOWS" = yes ]; then catch_up 20; copy_the_rest; else hold "$begin SELECT pg_export_snapshot();" theirs sql; load "$held"; fi
+  if [ "$FOLLOWS" = yes ]; then catch_up 20; copy_the_rest; else hold "$begin SELECT pg_export_snapshot();" theirs sql; load_source "$held"; fi
   hold "$begin SELECT pg_export_snapshot();" admin sql  # so that clients may write during the comparison
   undo=reopen  # its commit may succeed unheard
   cut_over
@@ -272,7 +246,9 @@ if [[ $1 = cancel || $1 = discard ]]; then
 fi
 state=$(marked copy)
 case $1:$state in
-  check:*) require check_source ;;
+  check:*)
+    require check_source
+    [ -z "${SOURCE_HOST:-}" ] || rehearse ;;
   copy:live) stop "This import has cut over already. Finish it." ;;
   *:live)
     echo "warning: The import had cut over when it was interrupted. The source stays read-only, and the rows were not compared again."
@@ -284,17 +260,26 @@ case $1:$state in
     case $1:$state in
       discard:partial | discard:whole)
         # The whole copy of an earlier operation stays, and the next one may replace it.
-        if [[ $state = whole && $(marked operation) != "${OPERATION_ID:-}" ]]; then left=whole; else empty; declare_again; fi ;;
+        if [[ $state = whole && $(marked operation) != "${OPERATION_ID:-}" ]]; then
+          left=whole
+        else
+          drop_copy
+          admin sql -d postgres <<<'CREATE DATABASE :"db" OWNER :"app"'
+          declare_again
+        fi ;;
       cancel:partial) echo "warning: The copy in this service is incomplete." ;;
     esac
     unsubscribe
+    drop_database $scratch
     admin sql <<<"$rights_taken $(marking copy $left)" ;;
   file:*)
+    survey unpacked || true  # the check says why
     require check_file
+    # shellcheck disable=SC2016  # awk's variables
+    exclude_schemas < <(facts '$2 != "" {print "schema " $2} $1 == "extension" {print "extension " $4}' | sort -u)
     echo "step: Loading the file"
-    empty
-    unpacked --schema-only | create_extensions_and_roles
-    unpacked | restore
+    drop_copy
+    load unpacked
     declare_again
     cut_over
     FOLLOWS=no end_import ;;

@@ -18,6 +18,12 @@ class StartImportIn(In):
         min_value=1, max_value=2**40, required=False, help_text="The size of a dump file, which is then sent in parts."
     )
     check_only = serializers.BooleanField(default=False, help_text="Only check the running server.")
+    excluded_schemas = serializers.ListField(
+        child=serializers.RegexField(r"^[^\x00-\x1f]+$", max_length=63),
+        max_length=100,
+        required=False,
+        help_text="Schemas of the source that are left out. Without it, an import that starts again keeps its list.",
+    )
 
 
 class CancelImportIn(In):
@@ -40,6 +46,7 @@ class ImportOut(Out):
 
     stage = serializers.ChoiceField(ImportStage.choices)
     source = serializers.CharField(allow_blank=True, help_text="Its URI without the password; empty for a file.")  # type: ignore[assignment]
+    excluded_schemas = serializers.ListField(child=serializers.CharField())
     file_bytes = serializers.IntegerField()
     received_bytes = serializers.IntegerField(allow_null=True, help_text="Null until the file may be sent.")
     findings = FindingOut(many=True, help_text="An error keeps the copy from starting.")
@@ -56,6 +63,7 @@ class ImportSourcesOut(Out):
 
     schemes = serializers.ListField(child=serializers.CharField(), help_text="Of the URIs.")
     takes_files = serializers.BooleanField()
+    excludes_schemas = serializers.BooleanField(help_text="Whether schemas can be left out.")
 
 
 class ServiceImportOut(ImportSourcesOut):

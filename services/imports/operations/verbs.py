@@ -98,6 +98,7 @@ def _start(run: Run, kubernetes: KubernetesGateway, manifest: Sequence[Object], 
         "IMPORT_ID": row.pk.hex[-12:], "FOLLOWS": "yes" if row.follows else "no", "FILE": rules.FILE,
         "FILE_BYTES": str(row.file_bytes), "DISK_BYTES": f"{quantities.number(next(iter(sizes), 0)):.0f}",
         "REPLACE": "yes" if row.stage in BEGUN else "no", "OPERATION_ID": run.operation.pk.hex,
+        "EXCLUDED_SCHEMAS": "\n".join(row.excluded_schemas),
     }  # fmt: skip
     meta: Object = {"name": ref.name, "namespace": ref.namespace, "labels": {rules.LABEL: str(service.pk)}}
     files = {PurePosixPath(path).name: text for path, text in declared["texts"].items()}

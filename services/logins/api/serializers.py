@@ -6,7 +6,7 @@ from rest_framework import serializers
 
 from anywhere.lib.api.serializers import In, Out
 
-LEVELS = ["read", "write", "owner"]
+LEVELS = ["read", "write", "owner", "granted"]
 
 
 class NamedIn(In):
@@ -18,7 +18,9 @@ class NamedIn(In):
 class CreateUserIn(NamedIn):
     """A new user."""
 
-    access = serializers.ChoiceField(LEVELS, default="write", help_text="An owner also creates and drops tables.")
+    access = serializers.ChoiceField(
+        LEVELS, default="write", help_text="An owner also creates and drops tables. Granted: only what SQL grants it."
+    )
     database = serializers.CharField(max_length=63, default="", allow_blank=True, help_text="By default the main one.")
     options = serializers.DictField(
         child=serializers.CharField(max_length=4000, allow_blank=True),

@@ -49,6 +49,10 @@ def start(
     ] = False,
     file: Annotated[Path | None, typer.Option(help="A dump file.", exists=True, dir_okay=False)] = None,
     check: Annotated[bool, typer.Option("--check", help="Only check the source.")] = False,
+    exclude_schema: Annotated[
+        list[str] | None,
+        typer.Option(metavar="NAME", help="A schema to leave out; may be repeated. '' forgets earlier ones."),
+    ] = None,
     package: Annotated[str, typer.Option(help="Of a new service; by default the one for the source.")] = "",
     plan: Annotated[str, typer.Option(help="Of a new service; by default the recommended one.")] = "",
     namespace: Namespace = "",
@@ -79,10 +83,11 @@ def start(
     latest = client.get(address)["latest"]
     if latest and latest["stage"] in ("copying", "copied") and latest["operation"]["state"] in errors.FINAL and not yes:
         output.confirm("Replace the copy", f"The data of {name} is replaced with a new copy.")
+    options = {"excluded_schemas": [schema for schema in exclude_schema if schema]} if exclude_schema else {}
     if file:
-        operation = _send(client, address, file, timeout)
+        operation = _send(client, address, file, options, timeout)
     else:
-        operation = client.post(address, {"check_only": check} | ({"uri": uri} if uri else {}))
+        operation = client.post(address, {"check_only": check, **options} | ({"uri": uri} if uri else {}))
     return _follow(client, service, operation, wait, timeout)
 
 
@@ -99,11 +104,11 @@ def _package_for(client: Client, uri: str) -> str:
     raise errors.unreadable("No package imports this", "", f"Give a URI that begins with {known}, or --package.")
 
 
-def _send(client: Client, address: str, file: Path, timeout: float) -> Any:
+def _send(client: Client, address: str, file: Path, options: dict[str, list[str]], timeout: float) -> Any:
     """Send a file, or the rest of one that is awaited, and return the operation that loads it."""
     size, latest, end = file.stat().st_size, client.get(address)["latest"], time.monotonic() + timeout
     is_awaited = latest and latest["file_bytes"] == size and latest["operation"]["state"] not in errors.FINAL
-    operation = latest["operation"] if is_awaited else client.post(address, {"file_bytes": size})
+    operation = latest["operation"] if is_awaited else client.post(address, {"file_bytes": size, **options})
     with file.open("rb") as stream:
         while (latest := client.get(address)["latest"])["operation"]["state"] not in errors.FINAL:
             if (offset := latest["received_bytes"]) == size:

@@ -26,6 +26,7 @@ class AccessLevel(StrEnum):
     READ = "read"
     WRITE = "write"
     OWNER = "owner"
+    GRANTED = "granted"
 
 
 def _row(user: dict[str, Any]) -> tuple[str, ...]:
@@ -46,7 +47,9 @@ def list_users(name: ServiceName, cluster: ClusterOfService = "", namespace: Nam
 def create_user(
     name: ServiceName,
     user: UserName,
-    access: Annotated[AccessLevel, typer.Option(help="An owner also creates and drops tables.")] = AccessLevel.WRITE,
+    access: Annotated[
+        AccessLevel, typer.Option(help="An owner also creates and drops tables. Granted: only what SQL grants it.")
+    ] = AccessLevel.WRITE,
     database: Annotated[str, typer.Option(help="Its database; by default the main one.")] = "",
     option: Annotated[
         list[str] | None,

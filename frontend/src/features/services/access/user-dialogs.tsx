@@ -17,6 +17,7 @@ export const accessTexts: Record<string, string> = {
   read: 'Read',
   write: 'Read and write',
   owner: 'Owner',
+  granted: 'Only what SQL grants it',
   custom: 'As in the values',
 }
 

@@ -31,20 +31,20 @@ export const useInstallForImport = (org: string) =>
 
 /** Without a URI, the source that the import has is used. */
 export const useStartImport = (id: string) =>
-  useRequest((body: { uri?: string; check_only: boolean }) =>
+  useRequest((body: { uri?: string; check_only: boolean; excluded_schemas?: string[] }) =>
     api.post('/services/{id}/import/', { path: { id }, body }),
   )
 
 /** Sends a file, or the rest of one that is awaited. `onSent` gets the share that has arrived. */
 export const useSendFile = (id: string, onSent: (share: number) => void) =>
-  useRequest(async (file: File) => {
+  useRequest(async ({ file, excluded_schemas }: { file: File; excluded_schemas: string[] }) => {
     const path = { id }
     const read = async () => (await api.get('/services/{id}/import/', { path })).latest
     const before = await read()
     const awaited = before?.file_bytes === file.size && isActive(before.operation) ? before.operation : null
     const started = awaited
       ? await api.get('/operations/{id}/', { path: { id: awaited.id } })
-      : await api.post('/services/{id}/import/', { path, body: { file_bytes: file.size, check_only: false } })
+      : await api.post('/services/{id}/import/', { path, body: { file_bytes: file.size, check_only: false, excluded_schemas } })
     for (
       let now = await read();
       now && isActive(now.operation) && now.received_bytes !== file.size;

@@ -3,7 +3,7 @@ import { queryOptions } from '@tanstack/react-query'
 import { api } from '../../../api/client'
 import { useRequest } from './use-request'
 
-export type Level = 'read' | 'write' | 'owner'
+export type Level = 'read' | 'write' | 'owner' | 'granted'
 
 export const usersQuery = (id: string) =>
   queryOptions({

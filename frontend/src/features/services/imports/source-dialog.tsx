@@ -13,12 +13,17 @@ export function SourceDialog({ service, org, onClose }: ServiceProps & { onClose
   const query = useQuery(importQuery(service.id))
   const [uri, setUri] = useState('')
   const [file, setFile] = useState<File>()
+  const [schemas, setSchemas] = useState<string>()
   const [sent, setSent] = useState<number>()
   const check = useStartImport(service.id)
   const send = useSendFile(service.id, setSent)
   const follow = useFollow(org)
+  const schemasText = schemas ?? query.data?.latest?.excluded_schemas.join(', ') ?? ''
+  const excluded_schemas = schemasText.split(',').flatMap((name) => name.trim() || [])
   const confirm = () =>
-    file ? follow(send.mutateAsync(file)) : check.mutate({ uri, check_only: true }, { onSuccess: onClose })
+    file
+      ? follow(send.mutateAsync({ file, excluded_schemas }))
+      : check.mutate({ uri, check_only: true, excluded_schemas }, { onSuccess: onClose })
   const progress = sent === undefined ? 'Waiting for the service.' : `${Math.round(sent * 100)} % sent.`
   return (
     <ConfirmDialog
@@ -32,7 +37,7 @@ export function SourceDialog({ service, org, onClose }: ServiceProps & { onClose
       onConfirm={confirm}
     >
       <QueryView query={query} what="what it imports" skeleton={<Skeleton height="8rem" />}>
-        {({ refusal, schemes, takes_files }) =>
+        {({ refusal, schemes, takes_files, excludes_schemas }) =>
           refusal ? (
             <p>This service takes no import now. {refusal}</p>
           ) : (
@@ -59,7 +64,18 @@ export function SourceDialog({ service, org, onClose }: ServiceProps & { onClose
                   onChange={({ target }) => setFile(target.files?.[0])}
                 />
               )}
-              <FormProblem error={check.error} fields={['uri']} />
+              {excludes_schemas && (
+                <Field
+                  label="Schemas to leave out"
+                  autoComplete="off"
+                  help="Optional, with commas between them. The hosting provider's own are left out anyway."
+                  errors={fieldErrors(check.error).excluded_schemas}
+                  disabled={send.isPending}
+                  value={schemasText}
+                  onChange={({ target }) => setSchemas(target.value)}
+                />
+              )}
+              <FormProblem error={check.error} fields={['uri', 'excluded_schemas']} />
             </div>
           )
         }
