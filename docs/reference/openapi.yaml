@@ -19037,6 +19037,7 @@ components:
       - read
       - write
       - owner
+      - granted
       type: string
     AccountRequest:
       type: object
@@ -22372,7 +22373,8 @@ components:
           allOf:
           - $ref: '#/components/schemas/AccessEnum'
           default: write
-          description: An owner also creates and drops tables.
+          description: 'An owner also creates and drops tables. Granted: only what
+            SQL grants it.'
         database:
           type: string
           default: ''
@@ -24347,6 +24349,10 @@ components:
         source:
           type: string
           description: Its URI without the password; empty for a file.
+        excluded_schemas:
+          type: array
+          items:
+            type: string
         file_bytes:
           type: integer
         received_bytes:
@@ -24382,6 +24388,7 @@ components:
           - $ref: '#/components/schemas/OperationLine'
           nullable: true
       required:
+      - excluded_schemas
       - file_bytes
       - findings
       - follows
@@ -24427,11 +24434,15 @@ components:
           description: Of the URIs.
         takes_files:
           type: boolean
+        excludes_schemas:
+          type: boolean
+          description: Whether schemas can be left out.
         package:
           type: string
         title:
           type: string
       required:
+      - excludes_schemas
       - package
       - schemes
       - takes_files
@@ -33493,6 +33504,9 @@ components:
           description: Of the URIs.
         takes_files:
           type: boolean
+        excludes_schemas:
+          type: boolean
+          description: Whether schemas can be left out.
         refusal:
           type: string
           description: Why it takes no import now; empty when it does.
@@ -33501,6 +33515,7 @@ components:
           - $ref: '#/components/schemas/Import'
           nullable: true
       required:
+      - excludes_schemas
       - latest
       - refusal
       - schemes
@@ -35151,6 +35166,16 @@ components:
           type: boolean
           default: false
           description: Only check the running server.
+        excluded_schemas:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 63
+            pattern: ^[^\u0000-\u001f]+$
+          description: Schemas of the source that are left out. Without it, an import
+            that starts again keeps its list.
+          maxItems: 100
       additionalProperties: false
     StartRolloutRequest:
       type: object

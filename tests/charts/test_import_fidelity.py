@@ -8,6 +8,7 @@ from contextlib import closing
 import psycopg2
 import pytest
 
+from anywhere.launcher.paths import ROOT
 from services.imports import rules
 from tests.support.import_sources import PASSWORD, PROGRAMS, needs_postgresql, outside_server
 from tests.support.postgresql_importer import importing
@@ -16,7 +17,7 @@ pytestmark = [pytest.mark.ci, needs_postgresql]
 ROLES = """
 CREATE ROLE clerks; CREATE ROLE web IN ROLE clerks; CREATE ROLE "Audit, ""x"" TO y"; CREATE ROLE viewer;
 CREATE ROLE service BYPASSRLS; GRANT viewer TO shop"""
-BANK = '''
+BANK = """
 CREATE TABLE invoices (id int PRIMARY KEY, tenant varchar, cents int, memo text);
 INSERT INTO invoices VALUES (1, 'a', 100, 'x'), (2, 'b', 200, 'y');
 ALTER TABLE invoices ENABLE ROW LEVEL SECURITY;
@@ -39,7 +40,7 @@ GRANT ALL ON TABLE public.notes TO PUBLIC;
 here'; CREATE EXTENSION pgcrypto; CREATE EXTENSION hstore;
 CREATE TABLE tags (tags hstore); CREATE FUNCTION noop() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';
 CREATE TRIGGER changed BEFORE UPDATE ON tags FOR EACH ROW WHEN (OLD.tags IS DISTINCT FROM NEW.tags) EXECUTE FUNCTION noop();
-'''  # noqa: E501
+"""  # noqa: E501
 QUERIES = (
     "TABLE invoices", "SELECT id FROM invoices", "UPDATE invoices SET cents = 1 RETURNING id", "TABLE notes",
     "UPDATE invoices SET memo = '' RETURNING id", "SELECT credit()", "TABLE reports.seen", "TABLE reports.kept",
@@ -119,9 +120,15 @@ def test_each_role_gets_the_answers_and_refusals_of_the_source(run, way):
     for role in ("shop", "clerks", 'Audit, "x" TO y', "viewer", *members):
         here = {query: answer(run.target, role.replace("shop", "app"), query) for query in QUERIES}
         assert here == {query: answer(run.source, role, query) for query in QUERIES}, role
-    assert [answer(run.target, "clerks", query) for query in ("TABLE reports.seen", "SELECT credit()")] == [[(1,)], "42501"]
+    assert [answer(run.target, "clerks", query) for query in ("TABLE reports.seen", "SELECT credit()")] == [
+        [(1,)],
+        "42501",
+    ]
     assert "row-level security does not limit them" in printed
-    assert ("differs" in printed, "privileges, policies, settings and sort order equal" in printed) == (False, way == "live")
+    assert ("differs" in printed, "privileges, policies, settings and sort order equal" in printed) == (
+        False,
+        way == "live",
+    )
     with pytest.raises(psycopg2.OperationalError, match="CONNECT"):
         run.target.sql("SELECT", "stranger")
     assert run.target.sql("SELECT rolname FROM pg_roles WHERE rolbypassrls") == [("postgres",)]
@@ -134,7 +141,9 @@ def test_the_settings_and_the_locale_of_the_source_are_carried(run, way):
     create = "CREATE DATABASE shop OWNER shop TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'en-US'"
     run.source.sql(create, "postgres", "postgres")
     run.source.sql(f"CREATE SCHEMA ext; {SETTINGS}")
-    run.source.sql("ALTER DATABASE shop SET shop.key = 'it''s secret'; ALTER DATABASE shop SET log_statement = 'all'", "postgres")
+    run.source.sql(
+        "ALTER DATABASE shop SET shop.key = 'it''s secret'; ALTER DATABASE shop SET log_statement = 'all'", "postgres"
+    )
     printed = import_from(run, way) if way != "live" else run("check") + run("copy") + run("finish")
     assert run.target.sql(ANSWERS) == run.source.sql(ANSWERS) == [("2026-12-31", 1, ["_x", "a0", "B"], "it's secret")]
     assert ("not imported: log_statement\n" in printed, "differs" in printed) == (True, False), printed
@@ -179,6 +188,20 @@ GRANT SELECT ON TABLE "public"."todos" TO "anon";
     assert "pg_graphql is left out" in run("file", FILE=str(file))
     assert [answer(run.target, role, "TABLE todos") for role in ("anon", "stranger")] == [[], "42501"]
     assert run.target.sql("SELECT prosrc LIKE '%GRANT ALL%' FROM pg_proc WHERE proname = 'open'") == [(True,)]
+
+
+def test_the_query_of_the_manual_finds_what_a_load_without_privileges_has_opened(run):
+    manual = (ROOT / "docs/how-to/import-a-database.md").read_text().partition("### Check an earlier import")[2]
+    query = manual.partition("```sql")[2].partition("```")[0]
+    run.source.sql(BANK)
+    import_from(run, "custom")
+    assert run.target.sql(query) == [("bound apps see all rows of invoices",)]
+    run.target.reset()
+    restore = [PROGRAMS / "pg_restore", "--no-owner", "--no-acl", "-d", run.target.uri("postgres"), run.folder / "dump"]
+    subprocess.run(restore, capture_output=True, check=False)
+    assert {"every user may run credit()", "users of other databases may connect"} < {
+        row[0] for row in run.target.sql(query)
+    }
 
 
 def test_a_dump_gets_no_right_beyond_its_database(run):

@@ -128,3 +128,19 @@ def test_the_chart_declares_a_former_login_as_closed(declare, packed, write_valu
 
 def test_an_extension_that_the_server_lacks_is_named(declare):
     assert "has no extension pgvector. Remove it from extensions" in declare(MAIN + "extension pgvector\n", code=1)
+
+
+def test_a_granted_user_has_only_what_sql_gives_it_also_after_a_rotation(declare):
+    declare(MAIN + "user web app write\nlogin web web first\n")
+    declare.sql("app", "CREATE TABLE given AS SELECT 1", "CREATE TABLE other ()", "GRANT SELECT ON given TO web")
+    declare.sql("app", "REVOKE CONNECT ON DATABASE app FROM PUBLIC")
+    declare(MAIN + "user web app granted\nlogin web web\nlogin web_b web first\n")
+    assert declare.sql("web_b", "TABLE given") == [(1,)]
+    for statement in ("TABLE other", "DELETE FROM given", "CREATE TABLE own ()"):
+        with pytest.raises(DENIED):
+            declare.sql("web_b", statement)
+
+
+def test_a_role_that_the_main_user_is_a_member_of_does_not_become_a_user_of_another_database(declare):
+    declare.server.sql("CREATE ROLE web ROLE app", "postgres")
+    assert "The role web has come with an import" in declare(MAIN + SHOP, code=1)

@@ -6058,7 +6058,7 @@ export interface components {
             outdated: boolean;
         };
         /** @enum {string} */
-        AccessEnum: "read" | "write" | "owner";
+        AccessEnum: "read" | "write" | "owner" | "granted";
         /** @description The account fields that a person can change. */
         AccountRequest: {
             name?: string;
@@ -7373,7 +7373,7 @@ export interface components {
         CreateUserRequest: {
             name: string;
             /**
-             * @description An owner also creates and drops tables.
+             * @description An owner also creates and drops tables. Granted: only what SQL grants it.
              * @default write
              */
             access?: components["schemas"]["AccessEnum"];
@@ -8182,6 +8182,7 @@ export interface components {
             stage: components["schemas"]["ImportStageEnum"];
             /** @description Its URI without the password; empty for a file. */
             source: string;
+            excluded_schemas: string[];
             file_bytes: number;
             /** @description Null until the file may be sent. */
             received_bytes: number | null;
@@ -8214,6 +8215,8 @@ export interface components {
             /** @description Of the URIs. */
             schemes: string[];
             takes_files: boolean;
+            /** @description Whether schemas can be left out. */
+            excludes_schemas: boolean;
             package: string;
             title: string;
         };
@@ -11852,6 +11855,8 @@ export interface components {
             /** @description Of the URIs. */
             schemes: string[];
             takes_files: boolean;
+            /** @description Whether schemas can be left out. */
+            excludes_schemas: boolean;
             /** @description Why it takes no import now; empty when it does. */
             refusal: string;
             latest: components["schemas"]["Import"] | null;
@@ -12511,6 +12516,8 @@ export interface components {
              * @default false
              */
             check_only?: boolean;
+            /** @description Schemas of the source that are left out. Without it, an import that starts again keeps its list. */
+            excluded_schemas?: string[];
         };
         /** @description A version to roll out, with its stages, watch time and failure limit. */
         StartRolloutRequest: {

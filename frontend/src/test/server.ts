@@ -91,7 +91,13 @@ const always = [
   http.get('*/api/v1/services/:id/copies/', () => HttpResponse.json({ refusal: '', results: [], change: null })),
   http.post('*/api/v1/services/:id/volume-backups/restore/plan/', () => HttpResponse.json({ replaced: [], notes: [] })),
   http.get('*/api/v1/services/:id/import/', () =>
-    HttpResponse.json({ schemes: [], takes_files: false, refusal: 'It imports nothing.', latest: null }),
+    HttpResponse.json({
+      schemes: [],
+      takes_files: false,
+      excludes_schemas: false,
+      refusal: 'It imports nothing.',
+      latest: null,
+    }),
   ),
   http.get('*/api/v1/organizations/:org/clusters/', () => HttpResponse.json(page([]))),
   http.get('*/api/v1/services/:id/pages/', () => HttpResponse.json({ results: [], refusal: '' })),

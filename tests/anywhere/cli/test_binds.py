@@ -43,3 +43,14 @@ def test_a_service_is_bound_to_one_of_another_namespace_by_its_name(aw: CommandL
     ended = aw.json("services", "change", "orders", "--bind", "objectStore=old-files/store", "--wait")
     assert ended["state"] == "succeeded", ended["error"]
     aw.json("services", "uninstall", "store", "--namespace", "shop-files", "--wait")
+
+
+def test_an_app_is_bound_by_a_user_that_owns_nothing(aw: CommandLine):
+    aw.json("install", "postgresql", "bank", "--cluster", "try", "--wait")
+    aw.json("users", "create", "bank", "front_desk", "--access", "granted")
+    aw.json("install", "webapp", "desk", "--cluster", "try", "--bind", "bank:front_desk", "--wait")
+    users = {
+        user["name"]: (user["access"], [app["name"] for app in user["used_by"]])
+        for user in aw.json("users", "list", "bank")
+    }
+    assert users == {"app": ("owner", []), "front_desk": ("granted", ["desk"])}

@@ -20,13 +20,16 @@ from tests.support.import_sources import AWKWARD, LEFT, PROGRAMS, needs_postgres
 pytestmark = [pytest.mark.cluster, pytest.mark.release("postgresql-upgrades"), needs_postgresql]
 KINDS = "RPUSH l a b\nSADD s a b\nHSET h a b\nZADD z 0.1 a\nXADD x * a b\nXGROUP CREATE x g 0\nSELECT 3\nSET t a EX 900"
 NOISE = "CREATE TABLE noise AS SELECT n, md5(random()::text) FROM generate_series(1, 600000) n; ALTER TABLE noise ADD PRIMARY KEY (n)"  # noqa: E501
+TENANTS = """CREATE TABLE invoices AS SELECT unnest(ARRAY['a', 'b']) AS tenant; ALTER TABLE invoices ENABLE ROW LEVEL SECURITY;
+CREATE POLICY own ON invoices TO web USING (tenant = 'a'); GRANT SELECT ON invoices TO web;
+CREATE SCHEMA old; CREATE TABLE old.rows (); ALTER DATABASE shop SET timezone = 'Europe/Oslo'"""  # noqa: E501
 
 
 @pytest.fixture
 def source(kubeconfig):
     with outside_server("shop", address_for_pods()) as server:
-        server.sql('CREATE ROLE "Analyst"', "postgres")
-        server.sql(f"{AWKWARD} {NOISE}")
+        server.sql('CREATE ROLE "Analyst"; CREATE ROLE web', "postgres")
+        server.sql(f"{AWKWARD} {NOISE}; {TENANTS}")
         if schema := os.environ.get("ANYWHERE_TEST_SCHEMA"):
             load = [PROGRAMS / "psql", "-q", server.uri()]
             subprocess.run(load, input=Path(schema).read_bytes(), capture_output=True, check=True)
@@ -79,15 +82,32 @@ def test_postgresql_is_imported_under_writes_although_its_pods_are_killed(aw, ku
     assert "import-" not in kubectl("-n", name, "get", "jobs,secrets", "-o", "name")
     assert "secret@" not in kubectl("-n", name, "logs", f"{name}-0") + str(events)
     aw.run("services", "probe", name)
+    titles = " ".join(finding["title"] for finding in latest()["findings"])
+    assert ("privileges, policies, settings and sort order equal" in titles, "differs" in titles) == (True, False), (
+        titles
+    )
 
 
-def test_a_dump_file_is_sent_in_parts(aw, name, source, sql, tmp_path):
+def test_a_dump_file_is_sent_in_parts(aw, kubectl, name, source, sql, tmp_path):
     file = tmp_path / "shop.dump"
     subprocess.run([PROGRAMS / "pg_dump", "--format=custom", f"--file={file}", source.uri()], check=True)
     assert file.stat().st_size > 8 * 10**6
     done(aw, "install", "postgresql", name, *SMALL)
     done(aw, "users", "create", name, "bi", "--access", "read")
-    assert "was imported from a dump file" in aw.run("import", name, "--file", str(file))
+    assert "was imported from a dump file" in aw.run("import", name, "--file", str(file), "--exclude-schema", "old")
+    done(aw, "users", "create", name, "web", "--access", "granted")
+    as_web = (
+        "-n",
+        name,
+        "exec",
+        f"{name}-0",
+        "--",
+        "psql",
+        "-XAtq",
+        binding(kubectl, name, f"{name}-binding-web")["uri"],
+    )
+    seen = "SELECT tenant, current_setting('timezone'), has_table_privilege('noise', 'SELECT'), to_regnamespace('old')"
+    assert kubectl(*as_web, "-c", f"{seen} FROM invoices").split() == ["a|Europe/Oslo|f|"]
     assert sql("SELECT has_table_privilege('bi', 'noise', 'SELECT')") == ["t"]
     checksum = "SELECT md5(string_agg(md5, '' ORDER BY n)) FROM noise"
     assert [tuple(sql(checksum))] == source.sql(checksum)

@@ -96,6 +96,21 @@ def test_a_source_is_checked_copied_and_replaced_and_its_password_is_gone(world,
     assert uninstalling(world, service) is None
 
 
+def test_the_schemas_to_leave_out_hold_until_the_list_or_the_source_changes(world, service):
+    refused = post(world, f"services/{service.pk}/import/", {"uri": URI, "excluded_schemas": ["a"]})
+    assert "cannot leave schemas out" in refused.content.decode()
+    definition = {**world.version.definition, "import": [{**DECLARED, "excludesSchemas": True}]}
+    Version.objects.filter(pk=world.version.pk).update(definition=definition)
+    assert post(world, f"services/{service.pk}/import/", {"uri": URI, "excluded_schemas": ["a\nb"]}).status_code == 400
+
+    def excluded(**body):
+        run(world, service, check_only=True, **body)
+        return world.cell.variables["EXCLUDED_SCHEMAS"], latest(world, service)["excluded_schemas"]
+
+    assert excluded(uri=URI, excluded_schemas=["old", "a b"]) == excluded() == ("a b\nold", ["a b", "old"])
+    assert excluded(uri=URI.replace("5433", "5432")) == ("", [])
+
+
 def test_a_blocker_keeps_the_copy_from_starting(world, service):
     world.cell.printed["check"] = (1, ["blocker: It refuses hun/ter2."])
     error = run(world, service, uri=URI).error

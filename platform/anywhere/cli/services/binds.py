@@ -18,7 +18,8 @@ Binds = Annotated[
     list[str] | None,
     typer.Option(
         "--bind",
-        help="A service to use, such as an object store for backups: NAME, NAMESPACE/NAME, or VALUE=NAME.",
+        help="A service to use, such as an object store for backups: NAME, NAMESPACE/NAME, or VALUE=NAME. "
+        "NAME:USER logs in as one of its users.",
     ),
 ]
 HOW = "See: anywhere services bindable --cluster CLUSTER"
@@ -35,6 +36,7 @@ def with_bindings(
     fields = {path: str(field.get("accepts") or "") for path, field in _fields(form["schema"], form["schema"])}
     for text in binds:
         path, _, name = text.rpartition("=")
+        name, _, user = name.partition(":")
         service = _service(name, offered, where["namespace"])
         taking = [field for field, accepts in fields.items() if accepts in ("", service["type"])]
         taking = [field for field in taking if not path or field == path or field.endswith(f".{path}")]
@@ -45,9 +47,15 @@ def with_bindings(
         *above, last = taking[0].split(".")
         for key in above:
             inner = inner.setdefault(key, {})
-        inner[last] = service["secret"]
+        inner[last] = secret_of_user(service["secret"], user) if user else service["secret"]
         helm_yaml.merge_values(values, node)
     return values
+
+
+def secret_of_user(secret: str, user: str) -> str:
+    """Return the name of a user's binding. That of a service in another namespace ends with a dot and the namespace."""
+    name, dot, namespace = secret.partition(".")
+    return f"{name}-{user.replace('_', '-')}{dot}{namespace}"
 
 
 def replaced_members(form: Mapping[str, Any], values: Mapping[str, Any]) -> list[str]:

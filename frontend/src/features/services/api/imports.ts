@@ -44,7 +44,10 @@ export const useSendFile = (id: string, onSent: (share: number) => void) =>
     const awaited = before?.file_bytes === file.size && isActive(before.operation) ? before.operation : null
     const started = awaited
       ? await api.get('/operations/{id}/', { path: { id: awaited.id } })
-      : await api.post('/services/{id}/import/', { path, body: { file_bytes: file.size, check_only: false, excluded_schemas } })
+      : await api.post('/services/{id}/import/', {
+          path,
+          body: { file_bytes: file.size, check_only: false, excluded_schemas },
+        })
     for (
       let now = await read();
       now && isActive(now.operation) && now.received_bytes !== file.size;

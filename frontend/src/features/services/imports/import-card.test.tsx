@@ -5,10 +5,17 @@ import { renderAt } from '../../../test/render'
 import { answer, problem } from '../../../test/server'
 import { answerService } from '../../../test/service'
 
-const offered: ServiceImport = { schemes: ['postgresql'], takes_files: true, refusal: '', latest: null }
+const offered: ServiceImport = {
+  schemes: ['postgresql'],
+  takes_files: true,
+  excludes_schemas: true,
+  refusal: '',
+  latest: null,
+}
 const copied: NonNullable<ServiceImport['latest']> = {
   stage: 'copied',
   source: 'postgresql://shop@db.example.com/shop',
+  excluded_schemas: [],
   file_bytes: 0,
   received_bytes: null,
   findings: [{ level: 'warning', code: 'import', title: 'These tables have no key.', detail: '', fix: '' }],
@@ -30,9 +37,10 @@ test('a source is only checked at first, and a URI that is refused is marked', a
   const { user } = renderAt('/o/tern/services/s1/settings')
   await user.click(await screen.findByRole('button', { name: 'Import a database' }))
   await user.type(await screen.findByLabelText('URI of the source'), 'postgresql://')
+  await user.type(screen.getByLabelText('Schemas to leave out'), 'old, a b,')
   await user.click(screen.getByRole('button', { name: 'Check' }))
   expect(await screen.findByText('It has no host.')).toBeInTheDocument()
-  expect(asked[0]?.body).toEqual({ uri: 'postgresql://', check_only: true })
+  expect(asked[0]?.body).toEqual({ uri: 'postgresql://', check_only: true, excluded_schemas: ['old', 'a b'] })
   expect(await violations()).toEqual([])
 })
 
