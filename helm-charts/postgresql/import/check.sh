@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154  # import.sh sources it
+# shellcheck shell=bash disable=SC2034,SC2154  # import.sh sources it
 # The checks before an import. They change nothing at the source, and leave nothing here.
 
 # Prints a blocker if the database has anything that this import has not put there.
@@ -42,11 +42,11 @@ rehearse() {
   echo "step: Loading the schema for a trial"
   exclude_source_schemas >/dev/null  # the check has named them
   survey_source
-  drop_database $scratch
+  drop_database "$scratch"
   undo="drop_database $scratch"
   APP_DATABASE=$scratch load dump --schema-only
   APP_DATABASE=$scratch compare_catalogs
-  drop_database $scratch
+  drop_database "$scratch"
 }
 
 # Prints the file as SQL; takes options of pg_restore.

@@ -48,7 +48,8 @@ def test_a_service_is_bound_to_one_of_another_namespace_by_its_name(aw: CommandL
 def test_an_app_is_bound_by_a_user_that_owns_nothing(aw: CommandLine):
     aw.json("install", "postgresql", "bank", "--cluster", "try", "--wait")
     aw.json("users", "create", "bank", "front_desk", "--access", "granted")
-    aw.json("install", "webapp", "desk", "--cluster", "try", "--bind", "bank:front_desk", "--wait")
+    app = ("install", "webapp", "desk", "--cluster", "try", "--set", "image.repository=acme/desk,image.tag=v1")
+    aw.json(*app, "--bind", "bank:front_desk", "--wait")
     users = {
         user["name"]: (user["access"], [app["name"] for app in user["used_by"]])
         for user in aw.json("users", "list", "bank")
