@@ -35,13 +35,20 @@ GRANT SELECT ON invoices TO viewer; GRANT SELECT ON reports.seen, reports.kept T
 ALTER VIEW reports.seen OWNER TO viewer; ALTER MATERIALIZED VIEW reports.kept OWNER TO viewer;
 REFRESH MATERIALIZED VIEW reports.kept; REVOKE CREATE ON SCHEMA reports FROM viewer;
 ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO clerks; ALTER DEFAULT PRIVILEGES REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;
+REVOKE TEMP ON DATABASE shop FROM PUBLIC; GRANT TEMP ON DATABASE shop TO viewer;
+CREATE TABLE audit AS SELECT 1 AS at; REVOKE UPDATE, DELETE ON audit FROM shop;
 COMMENT ON TABLE notes IS 'Do not run
 GRANT ALL ON TABLE public.notes TO PUBLIC;
+COPY notes FROM stdin;
 here'; CREATE EXTENSION pgcrypto; CREATE EXTENSION hstore;
 CREATE TABLE tags (tags hstore); CREATE FUNCTION noop() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';
 CREATE TRIGGER changed BEFORE UPDATE ON tags FOR EACH ROW WHEN (OLD.tags IS DISTINCT FROM NEW.tags) EXECUTE FUNCTION noop();
 """  # noqa: E501
+BY_SUPERUSER = """
+CREATE SCHEMA ext AUTHORIZATION shop; CREATE EXTENSION cube SCHEMA ext; CREATE EXTENSION earthdistance;
+REVOKE ALL ON FUNCTION gen_salt(text) FROM PUBLIC; GRANT ALL ON FUNCTION gen_salt(text) TO shop, clerks"""
 QUERIES = (
+    "SELECT length(gen_salt('md5'))", "CREATE TEMP TABLE own AS SELECT 1; TABLE own", "DELETE FROM audit RETURNING at",
     "TABLE invoices", "SELECT id FROM invoices", "UPDATE invoices SET cents = 1 RETURNING id", "TABLE notes",
     "UPDATE invoices SET memo = '' RETURNING id", "SELECT credit()", "TABLE reports.seen", "TABLE reports.kept",
     "TABLE later", "SELECT later()", "CREATE TABLE reports.own AS SELECT 1; TABLE reports.own",
@@ -132,6 +139,7 @@ def answer(server, role, query):
 @pytest.mark.parametrize("way", ["live", "custom", "plain"])
 def test_each_role_gets_the_answers_and_refusals_of_the_source(run, way):
     run.source.sql(BANK)
+    run.source.sql(BY_SUPERUSER, "postgres")
     printed = import_from(run, way)
     run.source.sql(f"SET default_transaction_read_only = off; COMMIT; ALTER DATABASE shop RESET ALL; {LATER}")
     run.target.sql(LATER)
@@ -166,6 +174,8 @@ def test_the_settings_and_the_locale_of_the_source_are_carried(run, way):
     printed = import_from(run, way) if way != "live" else run("check") + run("copy") + run("finish")
     assert run.target.sql(ANSWERS) == run.source.sql(ANSWERS) == [("2026-12-31", 1, ["_x", "a0", "B"], "it's secret")]
     assert ("not imported: log_statement\n" in printed, "differs" in printed) == (True, False), printed
+    run.target.sql("GRANT CONNECT ON DATABASE app TO stranger")
+    assert run.target.sql("SHOW timezone", "stranger") == [("Europe/Oslo",)]  # not the owner's own
     assert run.target.sql("SHOW log_statement") == [("none",)]
 
 
@@ -175,6 +185,23 @@ def test_the_check_lists_what_will_differ_and_leaves_nothing(run):
     assert "differs from the source in the roles of: service\n" in run("check")
     assert run.target.sql("SELECT rolname FROM pg_roles ORDER BY 1") == roles
     assert run.target.sql("SELECT datname FROM pg_database WHERE datname LIKE 'anywhere%'") == []
+
+
+def test_an_empty_database_in_another_encoding_is_imported(run):
+    run.source.sql("DROP DATABASE shop", "postgres", "postgres")
+    run.source.sql("CREATE DATABASE shop OWNER shop TEMPLATE template0 ENCODING 'LATIN1'", "postgres", "postgres")
+    assert "finished: yes" in import_from(run, "live")
+
+
+def test_a_value_that_looks_like_a_statement_stays_as_it_is(run):
+    value = "it's\nSET SESSION AUTHORIZATION x;\nCOPY a FROM stdin;\n-- Name: x; Type: ACL; Schema: -\n\"b"
+    run.source.sql(f'CREATE TABLE "it\'s" AS SELECT $${value}$$ AS text; GRANT SELECT ON "it\'s" TO clerks')
+    file, dump = run.folder / "dump", [PROGRAMS / "pg_dump", run.source.uri(), "--inserts"]
+    subprocess.run([*dump, "--data-only", f"--file={file}"], check=True)
+    assert "rows but no tables" in run("file", code=1, FILE=str(file))
+    subprocess.run([*dump, f"--file={file}"], check=True)
+    run("file", FILE=str(file))
+    assert answer(run.target, "clerks", 'TABLE "it\'s"') == [(value,)]
 
 
 def test_a_privilege_that_changes_after_the_copy_stops_the_finish(run):

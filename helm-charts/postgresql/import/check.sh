@@ -61,8 +61,9 @@ unpacked() {
 check_file() {
   local marks
   # shellcheck disable=SC2016  # awk's variables
-  marks=$(facts '$1 == "mark" && $4 != "extensions" {print $4}')
+  marks=$(facts '$1 == "mark" && $4 != "extensions" {print $4} $1 == "entry" && $5 == "TABLE DATA" && !has_rows++ {print "rows"}')
   if [[ $marks = *cluster* ]]; then echo "blocker: This is a dump of a whole server. Dump one database with pg_dump."
   elif [[ $marks = *dump* && $marks != *complete* ]]; then echo "blocker: The dump breaks off before its end."
+  elif [[ $marks = *rows* && $marks != *table* ]]; then echo "blocker: The dump has rows but no tables. Make it without --data-only."
   elif [ -z "$marks" ]; then echo "blocker: This is no dump that this server can read. Make one with pg_dump, in the custom format or as SQL in UTF-8."; fi
 }

@@ -13,6 +13,9 @@ SELECT format('blocker: The volume of %s is too small for the data and its WAL. 
   WHERE :disk > 0 AND :'size'::bigint * 1.1 + least(:'size'::bigint, 2 ^ 30) > :disk;
 :tables SELECT 'blocker: This user cannot read all rows of these tables. Use their owner, or a user with BYPASSRLS: ' || string_agg(title, ', ')
   FROM tables WHERE NOT has_table_privilege(oid, 'SELECT') OR row_security_active(oid) HAVING count(*) > 0;
+SELECT 'blocker: This user cannot read these sequences. Use their owner: ' || string_agg(seqrelid::regclass::text, ', ') FROM pg_sequence
+  JOIN pg_class c ON c.oid = seqrelid JOIN pg_namespace n ON n.oid = relnamespace WHERE relpersistence <> 't' AND nspname <> ALL (:excluded_array)
+  AND NOT has_sequence_privilege(seqrelid, 'SELECT') AND NOT EXISTS (SELECT FROM pg_depend WHERE objid = seqrelid AND deptype = 'e') HAVING count(*) > 0;
 SELECT 'note: Extensions: ' || string_agg(extname, ', ') FROM pg_extension WHERE extname = ANY (:'available'::name[]) AND extname <> 'plpgsql' HAVING count(*) > 0;
 
 SELECT format('note: It becomes the database %s on PostgreSQL %s.', :'db', :own_major);

@@ -18,6 +18,8 @@ objects AS (SELECT * FROM (
   ) every WHERE schema IN (SELECT oid FROM schemas) AND NOT EXISTS (SELECT FROM pg_depend WHERE (classid, objid) = (every.tableoid, every.oid)
     AND (deptype = 'e' OR deptype = 'i' AND classid = 'pg_proc'::regclass))),
 privileges AS (SELECT title, grantee, privilege_type || is_grantable AS privilege FROM objects, aclexplode(acl) WHERE grantee <> owner
+  UNION ALL SELECT 'the database', grantee, privilege_type FROM pg_database, aclexplode(coalesce(datacl, acldefault('d', datdba)))
+    WHERE datname = current_database() AND grantee <> datdba AND privilege_type <> 'CONNECT'
   UNION ALL SELECT concat_ws(' ', 'new objects', 'of ' || nullif(label, ''), 'in ' || nspname), grantee, defaclobjtype::text || privilege_type || is_grantable
     FROM pg_default_acl JOIN labels ON labels.oid = defaclrole LEFT JOIN schemas ON schemas.oid = defaclnamespace, aclexplode(defaclacl)
     WHERE defaclnamespace = 0 OR nspname IS NOT NULL),
@@ -38,9 +40,13 @@ facts (topic, object, fact) AS (
 SELECT topic, translate(object, E'|\n', '  '), md5(convert_to(fact, 'UTF8')) FROM facts;
 
 -- A collation is judged by what it does. Its name says little across systems.
+\set letters '{}'
+\if :has_unicode
+  \set letters '{ä,Ä,é,ñ,ø,ß,ı,я}'
+\endif
 SELECT format($$SELECT 'sort order', %L, md5(convert_to(string_agg(sample || upper(sample COLLATE %2$s), ' ' ORDER BY sample COLLATE %2$s, sample COLLATE "C"), 'UTF8'))
     FROM unnest(ARRAY['a', 'A', 'b', 'B', 'a0', 'a10', 'a2', '_x', '-y', 'a b', 'ab', 'a-c', 'aa', 'ch', 'd', 'i', 'I', 'z', '1'] || %3$L::text[]) sample$$,
-    'the collation ' || collname, format('%s.%I', collnamespace::regnamespace, collname), CASE WHEN :'has_unicode' THEN '{ä,Ä,é,ñ,ø,ß,ı,я}' ELSE '{}' END)
+    'the collation ' || collname, format('%s.%I', collnamespace::regnamespace, collname), :'letters')
   FROM pg_collation WHERE collname = 'default' OR oid IN (SELECT attcollation FROM pg_attribute JOIN pg_class c ON c.oid = attrelid
     JOIN pg_namespace n ON n.oid = relnamespace WHERE relkind = 'r' AND nspname !~ '^(pg_|information_schema$)' AND nspname <> ALL (:excluded_array)
     AND attcollation NOT IN (950, 951)) \gexec

@@ -15,19 +15,26 @@ BEGIN {
 in_copy { if (!surveys) print (skips ? "" : $0); if ($0 == "\\." || $0 == "\\.\r") in_copy = 0; next }
 NR == 1 { sub(/^\357\273\277/, ""); is_from_windows = /\r$/ }
 is_from_windows { sub(/\r$/, "") }
-quote != "" { if (index($0, quote)) quote = ""; pass(!skips); next }
+dollar_quote != "" { if (index($0, dollar_quote)) dollar_quote = ""; pass(!skips); next }
+quote != "" { quote = open_quote(quote $0); pass(!skips); next }
 /^-- PostgreSQL database dump$/ { type = "start" }
 /^-- PostgreSQL database (cluster dump|dump|dump complete)$/ { fact("mark", "", substr($0, 24)) }
 /^-- (Data for )?Name: .*; Type: [A-Z ]+; Schema: / { begin_entry() }
 /^COPY .* FROM stdin;$/ { in_copy = 1 }
 is_in("FUNCTION|PROCEDURE") && !/^(INSERT|--)/ && match($0, /(AS|DO) \$[A-Za-z_0-9]*\$/) {
-  quote = substr($0, RSTART + 3, RLENGTH - 3)
-  if (index(substr($0, RSTART + RLENGTH), quote)) quote = ""
+  dollar_quote = substr($0, RSTART + 3, RLENGTH - 3)
+  if (index(substr($0, RSTART + RLENGTH), dollar_quote)) dollar_quote = ""
 }
+!in_copy && (type == "TABLE DATA" || (is_in("COMMENT") && /^(COMMENT ON|INSERT INTO) /)) { quote = open_quote($0) }
 { pass(is_loaded()) }
 
 # A file whose comments were removed has no entries.
 function is_in(types) { return type == "" || type == "start" || (type != "TABLE DATA" && type ~ "^(" types ")$") }
+# Returns the quote of a text or a name that goes on in the next line.
+function open_quote(text) {
+  gsub(/'[^']*('|$)|"[^"]*("|$)|--.*/, "\n&", text); sub(/.*\n/, "", text)
+  return text ~ /^('[^']*|"[^"]*)$/ ? substr(text, 1, 1) : ""
+}
 function pass(is_kept) { if (!surveys) print (is_kept ? $0 : "") }
 function fact(kind, role, name, detail) { printf "%s\037%s\037%s\037%s\037%s\n", kind, schema, role, name, detail >facts }
 function first_word(text) { match(text, "^" word); return substr(text, 1, RLENGTH) }
@@ -79,6 +86,11 @@ function is_loaded(  name, role, rest) {
     fact("dumped setting", /^ALTER ROLE / ? unquoted(first_word(substr($0, 12))) : "", unquoted(name), substr(rest, length(name) + 1))
     return 0
   }
+  if (is_in("ACL") && match($0, "^(GRANT|REVOKE) [A-Z,]+ ON DATABASE " word " (TO|FROM) ")) {
+    replace_roles(RLENGTH); match($0, " ON DATABASE " word)
+    fact("database privilege", "", substr($0, 1, RSTART), substr($0, RSTART + RLENGTH))
+    return 0
+  }
   if (/^CREATE /) has_statements = 1
   if (skips || (type == "start" && /^(DROP|ALTER) / && !has_statements) || /^COMMENT ON EXTENSION .*;$/) return 0
   if (is_in("EXTENSION") && match($0, /^CREATE EXTENSION (IF NOT EXISTS )?/) && /;$/) {
@@ -86,7 +98,7 @@ function is_loaded(  name, role, rest) {
     fact("extension", "", unquoted(name), match($0, " SCHEMA " word) ? unquoted(substr($0, RSTART + 8, RLENGTH - 8)) : "")
     return 0
   }
-  if (type != "COMMENT" && /^ALTER / && match($0, " OWNER TO " word ";$")) {
+  if (/^ALTER / && match($0, " OWNER TO " word ";$")) {
     role = unquoted(substr($0, RSTART + 10, RLENGTH - 11))
     if ($2 != "DATABASE" && $2 != "PUBLICATION" && role != ENVIRON["SOURCE_OWNER"]) fact("owner", role, $2, substr($0, 1, RSTART - 1))
     return 0
@@ -98,8 +110,8 @@ function is_loaded(  name, role, rest) {
     return 0
   }
   if (is_in("POLICY") && match($0, policy)) replace_roles(RLENGTH)
-  if (surveys && !names_extensions && /[ (]extensions\.[a-z]/) { names_extensions = 1; fact("mark", "", "extensions") }
-  if (surveys && !names_table && /^(CREATE TABLE|create table)/) { names_table = 1; fact("mark", "", "table") }
+  if (surveys && !names_extensions && /[ (]extensions\.[a-z_0-9]+\(/) { names_extensions = 1; fact("mark", "", "extensions") }
+  if (surveys && !names_table && /^(CREATE (UNLOGGED )?TABLE|create table)/) { names_table = 1; fact("mark", "", "table") }
   if (/^CREATE SCHEMA / && !/^CREATE SCHEMA IF NOT EXISTS /) sub(/^CREATE SCHEMA /, "&IF NOT EXISTS ")
   # Some expressions, such as IS DISTINCT FROM, cannot name the schema of an extension's operator, so the session keeps its search path.
   return $0 != "SELECT pg_catalog.set_config('search_path', '', false);"

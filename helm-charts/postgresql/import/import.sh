@@ -187,14 +187,19 @@ refuse_other_writers() {
 # What replication does not carry: sequences, large objects, and the tables that are not published.
 copy_the_rest() {
   local published="SELECT prrelid FROM pg_publication_rel JOIN pg_publication p ON p.oid = prpubid WHERE pubname = :'name'" left_out
+  local withheld="FROM tables, unnest(ARRAY['INSERT', 'DELETE']) privilege WHERE NOT has_table_privilege(oid, privilege)" revocations
   local options="-c session_replication_role=replica -c synchronous_commit=off"
   without_rows "$published UNION SELECT unnest(extconfig) FROM pg_extension" >"$work/left-out"
   mapfile -d '' left_out <"$work/left-out"
   source_owner=$(marked owner)
   mark copy partial
+  # An owner may have revoked its own privileges, as on a table that is only appended to.
+  revocations=$(owner sql <<<"$tables SELECT format('REVOKE %s ON %s FROM %s;', privilege, title, relowner::regrole) $withheld")
+  [ -z "$revocations" ] || owner sql <<<"$tables SELECT format('GRANT %s ON %s TO %s', privilege, title, relowner::regrole) $withheld \\gexec"
   theirs sql <<<"$tables SELECT format('DELETE FROM ONLY %s;', title) FROM tables WHERE oid NOT IN ($published)" | restore
   owner sql >/dev/null <<<"SELECT format('SELECT pg_catalog.lo_unlink(%s)', oid) FROM pg_catalog.pg_largeobject_metadata \\gexec"
   dump --data-only "${left_out[@]}" 2> >(grep -vE 'circular|^pg_dump: (detail|hint): ' >&2) | restore
+  [ -z "$revocations" ] || owner sql <<<"$revocations"
 }
 
 cut_over() {

@@ -48,6 +48,7 @@ explain_failure() {
   local line=$((BASH_REMATCH[1] - 1)) cause=${BASH_REMATCH[3]%% at character *}
   entry=$(LC_ALL=C awk -F'\037' -v "line=$line" '$1 == "entry" && $3 <= line {entry = ", at " tolower($5) " " $4 ($2 ? " in the schema " $2 : "")} END {print entry}' "$work/loaded")
   echo "blocker: Loading has failed in line $line of the dump$entry: ${cause//$'\n'/ }."
+  touch "$work/prepared"
   lacking=$(sed -n 's/^warning: The extension \(.*\) is left out.*/\1/p' "$work/prepared" | paste -sd,)
   [ -z "$lacking" ] || echo "blocker: If it needs an extension that is left out (${lacking//,/, }), add that to the service's value extensions."
   stop "blocker: Otherwise change it at the source, or leave its schema out of the import. A dump must have all schemas that it refers to."
@@ -80,6 +81,8 @@ load() {
   [ "$APP_DATABASE" = $scratch ] || admin sql <<<"SELECT format('ALTER ROLE %I BYPASSRLS', rolname) FROM pg_roles
     WHERE pg_has_role(:'app', oid, 'USAGE') AND (rolname = :'app' OR shobj_description(oid, 'pg_authid') = 'Imported into ' || :'db') \\gexec"
   "$@" | options="-c synchronous_commit=off" restore
+  with_facts "$work/survey" owner <<<"SELECT format('%s ON DATABASE %I %s', name, :'db', detail) FROM facts WHERE kind = 'database privilege' ORDER BY n \\gexec
+    REVOKE CONNECT ON DATABASE :\"db\" FROM PUBLIC; GRANT ALL ON DATABASE :\"db\" TO :\"app\""
   common='' with_facts "$work/survey" admin -d postgres <"$here/settings.sql"
   with_facts "$work/survey" admin <"$here/warnings.sql"
 }

@@ -3,7 +3,8 @@ DELETE FROM facts WHERE schema = ANY (:excluded_array) OR kind = 'extension' AND
 
 -- A dump of some schemas has no extensions. These are the ones that Supabase keeps in its schema extensions.
 INSERT INTO facts (kind, name, detail) SELECT 'extension', unnest(ARRAY['uuid-ossp', 'pgcrypto']), 'extensions'
-  WHERE EXISTS (SELECT FROM facts WHERE (kind, name) = ('mark', 'extensions')) AND NOT EXISTS (SELECT FROM facts WHERE kind = 'extension' OR schema = 'extensions');
+  WHERE EXISTS (SELECT FROM facts WHERE (kind, name) = ('mark', 'extensions')) AND NOT EXISTS (SELECT FROM facts WHERE kind = 'extension' OR schema = 'extensions')
+  RETURNING format('note: The dump calls functions of the schema extensions, which it lacks. The extension %s was created there.', name);
 CREATE TEMP VIEW extensions AS SELECT n, facts.name, coalesce(detail, v.schema, 'public') AS schema, v.name IS NOT NULL AS is_available, trusted AND requires IS NULL AS is_trusted
   FROM facts LEFT JOIN pg_available_extensions e ON e.name = facts.name LEFT JOIN pg_available_extension_versions v ON (v.name, version) = (e.name, default_version)
   WHERE kind = 'extension';
@@ -12,7 +13,7 @@ SELECT format('warning: The extension %s is left out, because this service lacks
 SELECT DISTINCT format('CREATE SCHEMA %I AUTHORIZATION %I', schema, :'app') FROM extensions WHERE is_available AND schema NOT IN (SELECT nspname FROM pg_namespace) \gexec
 -- An extension that the user may create belongs to the user, who can then update it.
 SELECT CASE WHEN is_trusted THEN format('SET ROLE %I', :'app') END, format('CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I CASCADE', name, schema), 'RESET ROLE'
-  FROM extensions WHERE is_available ORDER BY is_trusted, n \gexec
+  FROM extensions WHERE is_available ORDER BY n \gexec
 SELECT format('GRANT ALL ON %s TO %I', unnest(extconfig)::regclass, :'app') FROM pg_extension \gexec
 
 -- Only a role that an import has made is given to the service's user, or to a member.
@@ -37,3 +38,5 @@ SELECT 'note: These roles keep their privileges and policies, and have no login 
 SELECT format('warning: The user %s also has the rights of these owners: %s', :'app', string_agg(name, ', ' ORDER BY name)) FROM imported WHERE owns HAVING count(*) > 0;
 SELECT format('warning: This service has roles of these names already. They get the privileges of the source''s roles, and what those own belongs to %s: %s',
   :'app', string_agg(name, ', ' ORDER BY name)) FROM named WHERE name NOT IN (SELECT name FROM imported) HAVING count(*) > 0;
+SELECT format('warning: These roles had the rights of %s, and do not have them here. Create users with the access owner in their place: %s', :'source_owner',
+  string_agg(DISTINCT name, ', ')) FROM facts WHERE (kind, role) = ('member', :'source_owner') HAVING count(*) > 0;

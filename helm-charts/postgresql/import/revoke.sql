@@ -1,4 +1,9 @@
 -- Closes what the source has closed of its extensions, whose objects belong to the superuser. The pattern admits one statement, and names only.
+SET synchronous_commit = off;
+CREATE TEMP VIEW open AS SELECT 'EXECUTE ON ROUTINE ' || objid::regprocedure AS privilege FROM pg_depend
+  WHERE deptype = 'e' AND classid = 'pg_proc'::regclass AND has_function_privilege('public', objid, 'EXECUTE')
+  UNION ALL SELECT 'SELECT ON ' || objid::regclass FROM pg_depend WHERE deptype = 'e' AND classid = 'pg_class'::regclass AND has_table_privilege('public', objid, 'SELECT');
+CREATE TEMP TABLE was_open AS TABLE open;
 DO $$
 DECLARE statement text;
 BEGIN
@@ -11,3 +16,5 @@ BEGIN
     COMMIT;
   END LOOP;
 END $$;
+-- The service's user keeps what everybody had, and passes it on as the dump says.
+SELECT format('GRANT %s TO %I WITH GRANT OPTION', privilege, :'app') FROM (TABLE was_open EXCEPT TABLE open) closed \gexec

@@ -17,19 +17,21 @@ dump() {
 }
 
 schema_digest() {
-  dump --schema-only "$@" | source_owner='' read_dump -v "facts=$work/digest" | grep -avE '^(--|$)' | md5sum
-  grep -aE '^(owner|privilege|extension)' "$work/digest" | md5sum
+  dump --schema-only "$@" | source_owner='' read_dump -v "facts=$work/digest" | LC_ALL=C sed -E '/^(--|$)/d' | md5sum
+  LC_ALL=C sed -nE '/^(owner|privilege|extension)/p' "$work/digest" | md5sum
 }
 
 # Takes options of pg_dump.
 survey_source() {
   survey dump "$@"
   common='' theirs sql -F $'\037' -v "behaviour=$behaviour" >>"$work/survey" <<'SQL'
-SELECT 'setting', NULL, nullif(rolname, session_user), name, substr(setting, length(name) + 2)
-  FROM pg_catalog.pg_db_role_setting JOIN pg_catalog.pg_roles r ON r.oid = setrole, unnest(setconfig) setting, split_part(setting, '=', 1) name
-  WHERE setdatabase = 0 AND setting !~ '[[:cntrl:]]' AND NOT EXISTS (SELECT FROM pg_catalog.pg_db_role_setting own JOIN pg_catalog.pg_database d ON d.oid = own.setdatabase,
-    unnest(own.setconfig) given WHERE datname = current_database() AND own.setrole = r.oid AND split_part(given, '=', 1) = name);
-SELECT 'setting', NULL, NULL, name, current_setting(name) FROM pg_catalog.pg_settings WHERE name = ANY (:'behaviour');
+SELECT CASE rolname WHEN session_user THEN 'login setting' ELSE 'setting' END, NULL, nullif(rolname, session_user), name, substr(setting, length(name) + 2)
+  FROM pg_catalog.pg_db_role_setting JOIN pg_catalog.pg_roles r ON r.oid = setrole LEFT JOIN pg_catalog.pg_database d ON d.oid = setdatabase,
+    unnest(setconfig) setting, split_part(setting, '=', 1) name
+  WHERE (setdatabase = 0 OR datname = current_database() AND rolname = session_user) AND setting !~ '[[:cntrl:]]' ORDER BY setdatabase;
+SELECT 'setting', NULL, NULL, name, current_setting(name) FROM pg_catalog.pg_settings WHERE name = ANY (:'behaviour') AND source !~ 'user';
+SELECT DISTINCT 'owner', NULL, pg_get_userbyid(lomowner), 'LARGE', NULL FROM pg_catalog.pg_largeobject_metadata;
+SELECT DISTINCT 'role', NULL, pg_get_userbyid(grantee), NULL, NULL FROM pg_catalog.pg_largeobject_metadata, aclexplode(lomacl) WHERE grantee <> 0;
 SELECT 'member', NULL, role.rolname, member.rolname, coalesce(options ->> 'inherit_option', member.rolinherit::text)
   FROM pg_catalog.pg_auth_members m JOIN pg_catalog.pg_roles role ON role.oid = roleid JOIN pg_catalog.pg_roles member ON member.oid = member, to_jsonb(m) options
   WHERE role.rolname || member.rolname !~ '[[:cntrl:]]' AND NOT member.rolsuper AND NOT options @> '{"inherit_option": false, "set_option": false}';

@@ -10,6 +10,13 @@ SELECT 'warning: The dump has no privileges, so every user of the database may r
   AND NOT EXISTS (SELECT FROM facts WHERE kind IN ('privilege', 'setting')) HAVING count(*) > 0;
 SELECT format('warning: A file lacks the memberships of roles and the settings of the source''s server. Here the time zone is %s%s. Change it with ALTER DATABASE.',
   coalesce((SELECT substr(setting, 10) FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase, unnest(setconfig) setting
-    WHERE datname = current_database() AND setting ILIKE 'timezone=%'), 'that of the service, by default UTC'),
+    WHERE datname = current_database() AND setting ILIKE 'timezone=%' ORDER BY setrole DESC LIMIT 1), 'that of the service, by default UTC'),
   CASE WHEN NOT EXISTS (SELECT FROM facts WHERE kind = 'database') THEN '; with pg_dump --create the file would have the database''s settings and locale' END)
   WHERE NOT EXISTS (SELECT FROM facts WHERE kind = 'setting');
+SELECT 'warning: These policies restrict only the members of certain roles. Grant those roles again before their members get a login: '
+  || string_agg(format('%I on %s', polname, polrelid::regclass), ', ') FROM pg_policy WHERE NOT polpermissive AND polroles <> '{0}'
+  AND NOT EXISTS (SELECT FROM facts WHERE kind = 'setting') HAVING count(*) > 0;
+SELECT format('warning: The dump has privileges but no owners, so these now act with the rights of %s, which may be more than their owners had: %s', :'app', string_agg(title, ', ')) FROM (
+  SELECT tableoid, oid, oid::regclass::text AS title FROM pg_class WHERE relkind IN ('v', 'm') UNION ALL SELECT tableoid, oid, oid::regprocedure::text FROM pg_proc WHERE prosecdef
+) acting WHERE oid >= 16384 AND NOT EXISTS (SELECT FROM pg_depend WHERE (classid, objid, deptype) = (acting.tableoid, acting.oid, 'e'))
+  AND EXISTS (SELECT FROM facts WHERE kind = 'privilege') AND NOT EXISTS (SELECT FROM facts WHERE kind = 'owner') HAVING count(*) > 0;
