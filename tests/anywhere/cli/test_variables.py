@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
+import json
+from pathlib import Path
+
 import pytest
 
 from anywhere.cli.apps.variables import read_dotenv
 from anywhere.cli.lib.errors import CliError
 from anywhere.cli.lib.values import ValueOptions
 
+# The browser's reader is tested with the same files.
+FILES = json.loads((Path(__file__).parents[2] / "support/dotenv_files.json").read_text())
 DOTENV = r"""# keys
 THEME="{\"color\":\"#fff\",\"key\":\"abc\"}"
 
@@ -34,6 +39,20 @@ def test_a_line_that_cannot_be_read_is_named_without_its_text(tmp_path, line):
     with pytest.raises(CliError) as raised:
         read_dotenv(str(tmp_path / ".env"))
     assert "line 3 " in raised.value.detail and "hunter22" not in raised.value.detail
+
+
+@pytest.mark.parametrize("file", [file for file in FILES if "variables" in file])
+def test_a_file_is_read_as_in_the_browser(tmp_path, file):
+    (tmp_path / ".env").write_bytes(file["text"].encode())
+    assert read_dotenv(str(tmp_path / ".env")) == file["variables"]
+
+
+@pytest.mark.parametrize("file", [file for file in FILES if "badLine" in file])
+def test_a_file_is_refused_as_in_the_browser(tmp_path, file):
+    (tmp_path / ".env").write_bytes(file["text"].encode())
+    with pytest.raises(CliError) as raised:
+        read_dotenv(str(tmp_path / ".env"))
+    assert f"line {file['badLine']} " in raised.value.detail
 
 
 def test_variables_in_a_values_file_stay_as_typed_and_other_values_are_read_as_by_helm(tmp_path):

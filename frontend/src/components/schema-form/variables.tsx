@@ -33,7 +33,7 @@ export function VariablesControl(props: ControlProps): ReactElement {
   const names = [...new Set([...kept, ...Object.keys(given)])].filter((name) => !removed.includes(name)).sort()
   const set = (name: string, value: Json | undefined) => onChange(`${path}.${name}`, value)
   const add = (text: string) => {
-    const parsed = parseDotenv(text)
+    const parsed = parseDotenv(text, { allowsBareNames: !text.trim().includes('\n') })
     if (typeof parsed === 'number')
       return setError(`Line ${parsed} is not NAME=value. A name has letters, digits and underscores.`)
     const added = parsed.filter(([name, value]) => value !== '' || !names.includes(name))

@@ -1,16 +1,20 @@
+import { readFileSync } from 'node:fs'
 import { parseDotenv } from './dotenv'
 
-test('a file with a BOM, CRLF, comments and quotes is read', () => {
-  const text = '\uFEFF# keys\r\nexport A=b=c#d # note\r\n\r\nKEY="one\r\ntwo\\n\\"" \r\nB = \'$x\\n\'\r\nEMPTY=\r\nBARE'
-  expect(parseDotenv(text)).toEqual([
-    ['A', 'b=c#d'],
-    ['KEY', 'one\ntwo\n"'],
-    ['B', '$x\\n'],
-    ['EMPTY', ''],
-    ['BARE', ''],
-  ])
+// The command line's reader is tested with the same files.
+const files = JSON.parse(readFileSync('../tests/support/dotenv_files.json', 'utf8')) as {
+  text: string
+  variables?: Record<string, string>
+  badLine?: number
+}[]
+
+test.each(files)('$text is read as by the command line', ({ text, variables, badLine }) => {
+  expect(parseDotenv(text)).toEqual(variables ? Object.entries(variables) : badLine)
 })
 
-test.each(['A=1\nmy name=2', 'A=1\nB="open', '#\na.b=1'])('the faulty line of %j is named', (text) => {
-  expect(parseDotenv(text)).toBe(2)
+test('a name alone is an empty variable where that is allowed', () => {
+  expect(parseDotenv('KEPT\nNEW=1', { allowsBareNames: true })).toEqual([
+    ['KEPT', ''],
+    ['NEW', '1'],
+  ])
 })

@@ -54,7 +54,7 @@ export function BuildsDialog({
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
     const form = new FormData(event.currentTarget)
-    const variables = parseDotenv(String(form.get('variables')))
+    const variables = parseDotenv(String(form.get('variables')), { allowsBareNames: true })
     setBadLine(typeof variables === 'number' ? variables : 0)
     if (typeof variables !== 'number') save.mutate({ form, variables })
   }
