@@ -36,7 +36,7 @@ from catalog.rules import (
 from catalog.rules.faults import ArchiveRefused
 from services.alerting.rules import annotations
 from services.backups.rules import reports
-from services.builds.rules.planning import git_objects, planner, tree
+from services.builds.rules.planning import git_objects, planner, summary, tree
 from services.builds.rules.recipes import Recipe
 from services.core.rules.apply import refused_apply
 from services.core.rules.checks import admission
@@ -71,7 +71,8 @@ def _archive(header: str) -> object:
 def _planned(file: str, sample: str, tokens: tuple[str, ...], beside: str = "main.py") -> Parser:
     def read(text: str) -> object:
         contents = {beside: b"", file: text.encode(errors="replace")}
-        return planner.make(tree.SourceTree(frozenset(contents), contents), Recipe())
+        plan = planner.make(tree.SourceTree(frozenset(contents), contents), Recipe())
+        return summary.rows(plan, {"release": {}}), summary.notes(plan, {"release": {}})
 
     return Parser(read, sample, tokens, (tree.BadSource,))
 
@@ -284,6 +285,9 @@ PARSERS = {
         "a/settings.py", "ALLOWED_HOSTS = ['a']\n", ("'a',", " ", "\n", "ALLOWED_HOSTS = [", "#"), "a.py"
     ),
     "config.yaml": _planned("config.yaml", "http:\n  port: 80\n", ("http:\n", " a\n", " ", "9"), "a.py"),
+    "mise.toml": _planned("mise.toml", '[tools]\npython = "3.12"\n', TOML),
+    ".env.example": _planned(".env.example", "A=\nB=b\n", ("A§=\n", "A", "=", " ", "#", '"')),
+    "requirements.txt": _planned("requirements.txt", "numpy==1.2\n", ("a§==1\n", "a", "==", "1.", "[", '"')),
     "pom.xml": _planned("pom.xml", "<java.version>17</java.version>", ("<artifactId>", "a", "9", " ", "<")),
     "delta of a pack": Parser(
         _pack, "\x04\x05\x90\x04\x01!", ("\x90\x04", "\xff", "\x80", "\x00", "\x01a"), (tree.NotRead,)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 from pathlib import Path
 
 import pytest
@@ -34,3 +35,18 @@ def test_it_starts_from_the_stored_values_of_an_app_and_shows_no_secret(aw: Comm
     shown = rows(aw, "shop", folder, "--port", "3000")
     assert (shown["Release"], shown["Start"], shown["Port"]) == ("true", "••••", "3000")
     assert len(aw.json("services", "history", "shop")) == 1
+
+
+def test_the_options_that_its_warnings_print_are_accepted_and_end_them(aw: CommandLine, folder: str) -> None:
+    Path(folder, "render.yaml").write_text(
+        "services:\n"
+        "- {type: web, healthCheckPath: '/up?a=1&b=2', disk: {mountPath: /srv/files}}\n"
+        "- {type: cron, name: Digest, schedule: '0 6,18 * * *', startCommand: python digest.py}\n"
+    )
+    notes = aw.json("deploy", "news", folder, "--dry-run")["notes"]
+    options = [word for note in notes for word in shlex.split(note[note.rindex("(--") + 1 : -2])]
+    assert len(notes) == 3 and aw.json("deploy", "news", folder, "--dry-run", *options)["notes"] == []
+    aw.run("deploy", "news", "--image", "news:1", *options, "--wait")
+    values = aw.json("services", "values", "news")["values"]
+    assert values["cron"] == [{"name": "digest", "schedule": "0 6,18 * * *"}]
+    assert (values["health"]["path"], values["persistence"]["path"]) == ("/up?a=1&b=2", "/srv/files")

@@ -7,36 +7,19 @@ import zlib
 from uuid import uuid4
 
 import pytest
-import yaml
 
 from services.builds import selectors
 from services.builds.operations import previews
 from services.builds.operations.sources import GitHost
-from services.builds.rules.planning import git_objects, node, planner, python, summary, tree, versions
+from services.builds.rules.planning import git_objects, node, python, summary, tree, versions
 from services.builds.rules.recipes import PLANNED, Recipe, archive_of
-from tests.charts.chart import ROOT
 from tests.support import factories
 from tests.support.build_sources import TOKEN, run, serving_sources
+from tests.support.plans import DEFAULTS, package, plan, shown
 
-DEFAULTS = yaml.safe_load((ROOT / "webapp/values.yaml").read_text())
 DJANGO = {"manage.py": "", "shop/wsgi.py": ""}
 MIGRATE = "python manage.py migrate --noinput"
 OF_FILE = f'[ -n "$DATABASE_URL" ] || {MIGRATE}'
-
-
-def package(**content):
-    return {"package.json": json.dumps(content)}
-
-
-def plan(source, **settings):
-    recipe = Recipe(**settings)
-    return planner.make(
-        tree.of_archive(archive_of(source), tree.read_pattern(recipe.folder, recipe.dockerfile)), recipe
-    )
-
-
-def shown(source, **settings):
-    return {row.title: row.value for row in summary.rows(plan(source, **settings), DEFAULTS)}
 
 
 @pytest.mark.parametrize(
@@ -178,6 +161,7 @@ def test_settings_win_and_a_member_of_a_workspace_is_installed_from_its_top():
         ({"Gemfile": ""}, "This is Ruby"),
         ({"Dockerfile": "FROM a\n\nCOPY --chown=b dist/api api", "package.json": "{}"},
          "Line 3 of Dockerfile copies dist/api, .* --builder node"),
+        ({"Dockerfile": "FROM a\nCOPY go.mod go.sum ./", "go.mod": ""}, "copies go.sum"),
         ({"api/go.mod": "", "apps/web/package.json": ""}, "--subfolder api, --subfolder apps/web"),
         ({"package.json": '{\n"a": 1,\n}'}, "of package.json is not valid JSON"),
         ({"pyproject.toml": "[project]\nname = shop"}, "line 2"),
@@ -343,7 +327,9 @@ def test_the_api_shows_a_plan_or_why_there_is_none(sources):
     first, second = ask("shop"), ask("shop", command="serve", env={"MODE": "slow"})
     assert (first["commit"], "--command" in first["problem"], second["problem"]) == (commit, True, "")
     assert [(one["name"], one["is_generated"]) for one in second["variables"]] == [("KEY", True)]
-    assert second["notes"] == ["app.json asks for values of MAIL."]
+    assert second["notes"] == [
+        "app.json asks for values of MAIL. Set those that the app needs (--env, --secrets-file)."
+    ]
     sources.commit("data", {"requirements.txt": "psycopg2\nredis"})
     assert ask("data", bindings={"cache": "cache-binding"})["needs"] == ["bindings.database", "bindings.cache"]
     assert ask("data", secrets={"DATABASE_URL": "postgres://elsewhere"})["needs"] == ["bindings.cache"]

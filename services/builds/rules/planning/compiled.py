@@ -71,6 +71,7 @@ def fill_java(plan: BuildPlan, tree: SourceTree) -> None:
         if wanted := _JAVA_VERSION.search(tree.text(file)):
             series = next((one for one in JAVA_SERIES if one >= int(wanted[1])), wanted[1])
             plan.version = Pick(str(series), tree.path(file))
+            plan.asked_versions = [Pick(wanted[1], tree.path(file))]
     file, found = tree.path(marker), java_dependencies(tree)
     plan.build = Pick("mvn package -DskipTests", file)
     if marker in GRADLE:

@@ -11,7 +11,7 @@ from services.builds.rules.planning.tree import BadSource, SourceTree
 
 _NEWEST = re.compile(r"(?i)FROM (?:docker\.io/)?(?:library/)?(python|node|ruby)(?::[a-z-]{1,30})?(?: |$)")
 _OWNER = re.compile(r"(?i)COPY .{0,99}--chown=(app|appuser|python|nonroot)[: ]")  # kaniko fails if there is none
-_COPY = re.compile(r"(?i)(?:COPY|ADD)(?: +--(?:chown|chmod|link)\S*){0,3} +([\w.][\w./-]{0,200}) +[^\s\\]")
+_COPY = re.compile(r"(?i)(?:COPY|ADD)(?: +--(?:chown|chmod|link)\S*){0,3} +((?:[\w.][\w./-]{0,200} +){1,9})[^\s\\]")
 
 
 def fill(plan: BuildPlan, tree: SourceTree) -> None:
@@ -32,7 +32,13 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
             plan.notes.append(f"{where} mounts from another stage, which kaniko leaves out. Use COPY --from.")
         if has_no_users and (owner := _OWNER.match(line)) and len(plan.notes) < 5:
             plan.notes.append(f"{where} gives files to the user {owner[1]}, whom no line adds. Remove its --chown.")
-    plan.build = Pick()
+    if plan.build:
+        plan.leave_out(plan.build.file, "the build command", "RUN in the Dockerfile")
+    plan.build, file = Pick(), tree.path(plan.dockerfile)
+    for listed in re.findall(r"(?im)^VOLUME +(.{1,500})", _last_stage(plan, tree))[:5]:
+        plan.volumes |= dict.fromkeys(re.findall(r"""(?<![^\s"'])/[^\s"',\]$]+(?![^\s"'])""", listed), file)
+    commands = re.findall(r"(?im)^RUN +(.+)", tree.text(plan.dockerfile).replace("\\\n", " "))
+    plan.dockerfile_commands = Pick("\n".join(commands), file)
 
 
 def _has_no_users(text: str) -> bool:
@@ -55,7 +61,8 @@ def missing_file(plan: BuildPlan, tree: SourceTree) -> str:
     first = tree.text(plan.dockerfile).count("\n") - stage.count("\n") + 1
     lines = [(number, line.rstrip()) for number, line in enumerate(stage.split("\n"), first) if _is_code(line)]
     copies = ((number, _COPY.match(line)) for (_, last), (number, line) in pairwise(lines) if last[-1] not in "\\`")
-    for number, path in [(number, normpath(match[1])) for number, match in copies if match][:20]:
+    paths = [(number, normpath(path)) for number, match in copies if match for path in match[1].split()]
+    for number, path in paths[:20]:
         parts = path.split("/")
         links = ("/".join(parts[:size]) for size in range(1, len(parts) + 1))
         if parts[0] not in (".", "..") and not tree.first(*links) and not tree.find(f"{re.escape(path)}/.+"):

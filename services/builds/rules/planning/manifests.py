@@ -2,32 +2,47 @@
 
 from __future__ import annotations
 
-import json
 import re
-from posixpath import dirname, join, normpath
-from typing import Any
+from posixpath import basename, dirname, join, normpath
 
-from anywhere.kubernetes.objects import Raw, mapping_at, mappings_at, text_at, value_at
+from anywhere.kubernetes.objects import mapping_at, text_at, value_at
+from services.builds.rules.planning import declarations, render
+from services.builds.rules.planning.declarations import as_text, leave_out_others
 from services.builds.rules.planning.plan import BuildPlan, Pick, WantedVariable
 from services.builds.rules.planning.tree import BadSource, SourceTree
-from services.builds.rules.variables import NAME
 
 COMPOSE = ("compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml")
-_SERVICES = {"database": "postgres|postgis|pgvector", "cache": "redis|valkey|keyvalue", "kafka": "kafka"}
-_DATABASE_PROPERTIES = {
-    "connectionString": "DATABASE_URL", "host": "PGHOST", "port": "PGPORT", "user": "PGUSER", "password": "PGPASSWORD",
-    "database": "PGDATABASE",
+_RAILWAY = ("railway.json", "railway.toml")
+_NOT_READ = ("fly.toml", "heroku.yml", "vercel.json", "netlify.toml", "app.yaml", "project.toml")
+# By key: what does the same here.
+_HEROKU_OPTIONS = {
+    "buildpacks": "--builder", "stack": "--builder", "image": "--builder", "repository": "--git",
+    "formation": "--set replicas, --worker", "scripts": "--release, or once with anywhere run",
+    "environments": "anywhere previews on", "cron": "--set cron", "healthchecks": "--set health.path",
 }  # fmt: skip
-_SET_HERE = {"PORT", "DATABASE_URL", "REDIS_URL", "PYTHON_VERSION", "NODE_VERSION"}
+_RAILWAY_OPTIONS = {
+    "builder": "--builder", "dockerfilePath": "--set source.dockerfile", "nixpacksPlan": "--install, --build",
+    "numReplicas": "--set replicas", "healthcheckTimeout": "--set health.startSeconds", "region": "--cluster",
+    "multiRegionConfig": "--cluster", "sleepApplication": "--set sleep.enabled",
+    "limitOverride": "--set resources.memory", "drainingSeconds": "--set terminationGracePeriodSeconds",
+    "environments": "anywhere environments copy", "cronSchedule": "--package job --set schedule",
+}  # fmt: skip
+_COMPOSE_OPTIONS = {
+    "command": "--command", "entrypoint": "--command", "environment": "--env", "env_file": "--secrets-file",
+    "secrets": "--secrets-file", "ports": "--port", "expose": "--port", "volumes": "--volume", "configs": "--file",
+    "healthcheck": "--set health.path", "depends_on": "--bind", "deploy": "--set replicas", "args": "--env",
+}  # fmt: skip
 
 
 def read(plan: BuildPlan, tree: SourceTree) -> None:
-    """Add processes, needs and variables. The first file to name one wins, and a broken file becomes a note."""
-    for reader in (procfile, _app_json, _railway, _render, _compose):
+    """Add what the files declare, and list the rest. The first to name a thing wins; a broken one becomes a note."""
+    for reader in (procfile, _app_json, _railway, render.read, _compose):
         try:
             reader(plan, tree)
         except BadSource as error:
             plan.notes.append(f"{error} That file is left out.")
+    for name in filter(tree.first, _NOT_READ):
+        plan.leave_out(tree.path(name), "the whole file")
 
 
 def compose_builds(tree: SourceTree) -> dict[str, tuple[str, str]]:
@@ -59,76 +74,62 @@ def procfile(plan: BuildPlan, tree: SourceTree) -> None:
 
 def _app_json(plan: BuildPlan, tree: SourceTree) -> None:
     app, file = tree.data("app.json"), tree.path("app.json")
+    if "expo" in app:  # another tool's file of the same name
+        return
     for addon in app["addons"] if isinstance(app.get("addons"), list) else ():
-        _add_need(plan, addon if isinstance(addon, str) else text_at(addon, "plan"), file)
+        name = addon if isinstance(addon, str) else text_at(addon, "plan")
+        if not declarations.add_need(plan, name, file):
+            plan.leave_out(
+                file, f"the add-on {name}", "--set cron" if name.startswith("scheduler") else "--bind, --env"
+            )
+        leave_out_others(plan, file, mapping_at(addon), ("plan",), {}, f"{name}.")
     for name, entry in mapping_at(app, "env").items():
-        value = _as_text(entry.get("value") if isinstance(entry, dict) else entry)
+        value = as_text(entry.get("value") if isinstance(entry, dict) else entry)
         is_generated = text_at(entry, "generator") == "secret"
         if value or is_generated or value_at(entry, "required") is not False:
-            _add_variable(plan, name, WantedVariable(file, value, is_generated))
+            declarations.add_variable(plan, name, WantedVariable(file, value, is_generated))
+        else:
+            plan.leave_out(file, f"the optional variable {name}", "--env")
+        leave_out_others(
+            plan, file, mapping_at(entry), ("value", "generator", "required", "description"), {}, f"{name}."
+        )
+    leave_out_others(plan, file, app, ("addons", "env", "$schema"), _HEROKU_OPTIONS)
 
 
 def _railway(plan: BuildPlan, tree: SourceTree) -> None:
-    name = tree.first("railway.json", "railway.toml")
-    config = tree.data(name)
-    before = value_at(config, "deploy", "preDeployCommand")
-    release = " && ".join(map(_as_text, before)) if isinstance(before, list) else _as_text(before)
-    start, build = text_at(config, "deploy", "startCommand"), text_at(config, "build", "buildCommand")
-    _add_commands(plan, tree.path(name), build, web=start, release=release)
-
-
-def _render(plan: BuildPlan, tree: SourceTree) -> None:
-    top = tree if tree.first("render.yaml") else tree.at("")
-    blueprint, file = top.data("render.yaml"), top.path("render.yaml")
-    services = mappings_at(blueprint, "services")
-    own = [one for one in services if top.at(join(top.folder, text_at(one, "rootDir"))).folder == tree.folder]
-    web: Raw = next(
-        (one for one in own if one.get("type") == "web" and "static" not in (one.get("runtime"), one.get("env"))), {}
-    )
-    if not web:
-        return
-    start, release = text_at(web, "startCommand"), text_at(web, "preDeployCommand")
-    _add_commands(plan, file, text_at(web, "buildCommand"), web=start, release=release)
-    for worker in (one for one in own if one.get("type") == "worker"):
-        name = re.sub(r"[^a-z0-9-]", "-", text_at(worker, "name").lower())[:20].strip("-") or "worker"
-        if name not in ("web", "release") and (command := text_at(worker, "startCommand")):
-            plan.processes.setdefault(name, Pick(command, file))
-    for kind in (
-        "postgres" if mappings_at(blueprint, "databases") else "",
-        *(text_at(one, "type") for one in services),
-    ):
-        _add_need(plan, kind, file)
-    for entry in mappings_at(web, "envVars"):
-        wanted = WantedVariable(file, _as_text(entry.get("value")), entry.get("generateValue") is True)
-        if variable := _DATABASE_PROPERTIES.get(text_at(entry, "fromDatabase", "property")):
-            wanted = WantedVariable(file, f"${{{variable}}}", needs_database=True)
-        _add_variable(plan, text_at(entry, "key"), wanted)
+    name = tree.first(*_RAILWAY)
+    config, file = tree.data(name), tree.path(name)
+    build, deploy = mapping_at(config, "build"), mapping_at(config, "deploy")
+    before = deploy.get("preDeployCommand")
+    release = " && ".join(map(as_text, before)) if isinstance(before, list) else as_text(before)
+    processes = {"web": text_at(deploy, "startCommand"), "release": release}
+    declarations.add_commands(plan, file, text_at(build, "buildCommand"), processes)
+    declarations.add_health_path(plan, text_at(deploy, "healthcheckPath"), file)
+    if path := text_at(deploy, "requiredMountPath"):
+        plan.volumes[path] = file
+    used = ("startCommand", "preDeployCommand", "healthcheckPath", "requiredMountPath")
+    leave_out_others(plan, file, deploy, used, _RAILWAY_OPTIONS, "deploy.")
+    leave_out_others(plan, file, build, ("buildCommand",), _RAILWAY_OPTIONS, "build.")
+    leave_out_others(plan, file, config, ("build", "deploy", "$schema"), _RAILWAY_OPTIONS)
+    if all(map(tree.first, _RAILWAY)):
+        plan.leave_out(tree.path(_RAILWAY[1]), "the whole file")
 
 
 def _compose(plan: BuildPlan, tree: SourceTree) -> None:
+    """Add the needs. Its keys count only if it has chosen the Dockerfile; otherwise it is a file for development."""
     top = tree if tree.first(*COMPOSE) else tree.at(dirname(tree.folder))
+    if basename(plan.builder.file) in COMPOSE:
+        top = tree.at(dirname(plan.builder.file))
     name = top.first(*COMPOSE)
-    for service in mapping_at(top.data(name), "services").values():
-        _add_need(plan, text_at(service, "image").partition(":")[0].rpartition("/")[2], top.path(name))
-
-
-def _add_commands(plan: BuildPlan, file: str, build: str, **processes: str) -> None:
-    plan.build = plan.build or Pick(build, file)
-    for name, command in processes.items():
-        if command:
-            plan.processes.setdefault(name, Pick(command, file))
-
-
-def _add_need(plan: BuildPlan, service: str, file: str) -> None:
-    for binding, pattern in _SERVICES.items():
-        if re.match(rf"(heroku-|cp-)?({pattern})(ql)?(:|$)", service):
-            plan.needs.setdefault(binding, Pick(service[:100], file))
-
-
-def _add_variable(plan: BuildPlan, name: str, wanted: WantedVariable) -> None:
-    if NAME.fullmatch(name) and name not in _SET_HERE and len(plan.variables) < 100:
-        plan.variables.setdefault(name, wanted)
-
-
-def _as_text(value: Any) -> str:
-    return value if isinstance(value, str) else json.dumps(value) if isinstance(value, int | float) else ""
+    compose, file = top.data(name), top.path(name)
+    built = compose_builds(top) if plan.builder.file == file else {}
+    for key, service in mapping_at(compose, "services").items():
+        is_need = declarations.add_need(plan, text_at(service, "image").partition(":")[0].rpartition("/")[2], file)
+        if key in built:
+            leave_out_others(plan, file, service, ("build",), _COMPOSE_OPTIONS, f"{key}.")
+            used = ("context", "dockerfile")
+            leave_out_others(plan, file, mapping_at(service, "build"), used, _COMPOSE_OPTIONS, f"{key}.build.")
+        elif built:
+            plan.leave_out(file, f"the service {key}", "--bind" if is_need else "deploy it separately")
+    if built:
+        leave_out_others(plan, file, compose, ("services", "version"), _COMPOSE_OPTIONS)

@@ -12,13 +12,15 @@ from services.builds.rules.planning import versions
 from services.builds.rules.planning.plan import BuildPlan, Pick
 from services.builds.rules.planning.tree import SourceTree
 
-SERIES = ("24", "22", "20", "18", "16", "14", "26")  # the default first
+SERIES = ("24", "22", "20", "18", "16", "14", "26", "25", "23", "21", "19")  # the default first
 FILE = "package.json"
 _LOCKS = {
     "package-lock.json": "npm", "npm-shrinkwrap.json": "npm", "pnpm-lock.yaml": "pnpm@10", "yarn.lock": "yarn@1",
     "bun.lock": "bun@1", "bun.lockb": "bun@1",
 }  # fmt: skip
 _BERRY = "@yarnpkg/cli-dist"  # Yarn 2 and later
+_PNPM_SERIES = ("10", "11", "9", "8", "7")
+_PNPM_OF_LOCKS = {"5.4": "7", "6.0": "8", "6.1": "8"}  # pnpm 10 refuses these formats
 _DEVELOPMENT = re.compile(
     r"react-scripts|ng serve|vite(?! preview)|astro dev|vue-cli-service|webpack|parcel|gatsby|docusaurus"
 )
@@ -52,10 +54,13 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
 def add_commands(plan: BuildPlan, tree: SourceTree) -> None:
     """Add the version, the package manager, and the commands that install and build."""
     top = tree.at("") if plan.workdir else tree
-    plan.version = _version(tree) or _version(top) or Pick(SERIES[0])
+    plan.version = versions.declared(plan, SERIES) or _version(tree) or _version(top) or Pick(SERIES[0])
+    for keys in (("engines", "node"), ("volta", "node")):
+        plan.asked_versions.append(Pick(text_at(tree.data(FILE), *keys), tree.path(FILE)))
     plan.manager, lock = _manager(top), top.first(*_LOCKS)
     tool = "yarn" if plan.manager.value.startswith(_BERRY) else plan.manager.value.partition("@")[0] or "npm"
     is_locked = any(top.first(name) for name, manager in _LOCKS.items() if manager.startswith(tool))
+    _compare_manager(plan, top, tool)
     command = f"{tool} install"
     if tool == "npm":
         command = f"npm {'ci' if is_locked else 'install'} --include=dev --prefer-offline"
@@ -110,7 +115,7 @@ def _script(tree: SourceTree, name: str) -> str:
 
 def _version(tree: SourceTree) -> Pick:
     wanted = text_at(tree.data(FILE), "engines", "node")
-    pinned = versions.pinned(tree, (".nvmrc", ".node-version"), "nodejs", "[0-9]{2}")
+    pinned = versions.pinned(tree, (".nvmrc", ".node-version"), "nodejs|node", "[0-9]{2}")
     return pinned or versions.fitting(wanted, SERIES, tree.path(FILE))
 
 
@@ -121,8 +126,47 @@ def _manager(tree: SourceTree) -> Pick:
         is_berry = named[1] == "yarn" and named[2] != "1"
         return Pick(named[0].replace("yarn", _BERRY) if is_berry else named[0], tree.path(FILE))
     lock = tree.first(*_LOCKS)
+    if lock in ("", "pnpm-lock.yaml") and (pnpm := _pnpm(tree)):
+        return pnpm
+    if not lock and (text_at(tree.data(FILE), "engines", "bun") or _script(tree, "start").startswith("bun ")):
+        return Pick(_LOCKS["bun.lock"], tree.path(FILE))
     manager = f"{_BERRY}@4" if lock == "yarn.lock" and tree.first(".yarnrc.yml") else _LOCKS.get(lock, "npm")
     return Pick() if manager == "npm" else Pick(manager, tree.path(lock))
+
+
+def _pnpm(tree: SourceTree) -> Pick:
+    """Return the pnpm that `engines` names, since pnpm refuses to be another; else the one of an older lock file."""
+    wanted = text_at(tree.data(FILE), "engines", "pnpm")
+    if re.fullmatch(r"[~^]?[0-9]{1,2}(\.([0-9]{1,3}|x)){0,2}", wanted):
+        return Pick(f"pnpm@{wanted}", tree.path(FILE))
+    written = re.match(r"lockfileVersion: '?([0-9.]{3})", tree.text("pnpm-lock.yaml"))
+    if written and written[1] in _PNPM_OF_LOCKS:
+        return Pick(f"pnpm@{_PNPM_OF_LOCKS[written[1]]}", tree.path("pnpm-lock.yaml"))
+    series = versions.fitting(wanted, _PNPM_SERIES, tree.path(FILE)) if tree.first("pnpm-lock.yaml") else Pick()
+    return Pick(f"pnpm@{series.value}", series.file) if series else Pick()
+
+
+def _compare_manager(plan: BuildPlan, tree: SourceTree, tool: str) -> None:
+    """Say so if package.json asks for another version of the package manager than the plan has."""
+    package, file = tree.data(FILE), tree.path(FILE)
+    wanted, major = text_at(package, "engines", tool)[:60], re.search(r"@[~^]?([0-9]+)", plan.manager.value)
+    if tool == "npm":
+        if asked := text_at(package, "packageManager").partition("+")[0] or (wanted and f"npm {wanted}"):
+            plan.leave_out(file, f"{asked}, since npm comes with Node.js")
+    elif major and re.search("[0-9]", wanted) and not versions.fitting(wanted, [major[1]], file):
+        plan.notes.append(
+            f"{file} asks for {tool} {wanted}, and the plan takes {tool} {major[1]}. Name one in its packageManager."
+        )
+
+
+def scripts(tree: SourceTree) -> dict[str, str]:
+    """Return the scripts of package.json by their names."""
+    return {name: text for name, text in mapping_at(tree.data(FILE), "scripts").items() if isinstance(text, str)}
+
+
+def libraries(tree: SourceTree) -> dict[str, str]:
+    """Return the name of each dependency that is not only for development, with the file that names it."""
+    return dict.fromkeys(mapping_at(tree.data(FILE), "dependencies"), tree.path(FILE))
 
 
 def _start(plan: BuildPlan, tree: SourceTree) -> None:

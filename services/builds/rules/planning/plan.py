@@ -40,6 +40,14 @@ class WantedVariable:
     needs_database: bool = False
 
 
+@dataclass(frozen=True)
+class WantedSetting:
+    """A setting that a source asks for. The note applies as long as the value at this path is empty."""
+
+    path: tuple[str, ...]
+    note: str
+
+
 @dataclass
 class BuildPlan:
     """How a source becomes an image, and how that starts.
@@ -64,6 +72,14 @@ class BuildPlan:
     needs: dict[str, Pick] = field(default_factory=dict)
     variables: dict[str, WantedVariable] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
+    asked_versions: list[Pick] = field(default_factory=list)  # of the language, besides those in its version files
+    settings: list[WantedSetting] = field(default_factory=list)
+    volumes: dict[str, str] = field(default_factory=dict)  # the file that asks, by folder
+    schedules: dict[str, Pick] = field(default_factory=dict)  # by process
+    left_out: dict[str, dict[str, str]] = field(default_factory=dict)  # by file and key: the option in its place
+    scripts: dict[str, str] = field(default_factory=dict)  # those of package.json by name, shell scripts by path
+    packages: set[str] = field(default_factory=set)
+    dockerfile_commands: Pick = Pick()
 
     @property
     def runtime(self) -> str:
@@ -75,6 +91,15 @@ class BuildPlan:
         for binding, clients in _CLIENTS.items():
             for name in filter(dependencies.__contains__, clients):
                 self.needs.setdefault(binding, Pick(name, dependencies[name]))
+
+    def leave_out(self, file: str, key: str, option: str = "") -> None:
+        """List a part of a file as without effect, with the option or command that does the same here."""
+        self.left_out.setdefault(file, {}).setdefault(key[:100], option[:150])
+
+    def leave_out_command(self, file: str, name: str) -> None:
+        """List the build command or that of a process as without effect."""
+        options = {"build": "--build", "web": "--command", "release": "--release"}
+        self.leave_out(file, f"the {'start' if name == 'web' else name} command", options.get(name, "--set workers"))
 
     def start_with(self, command: str, file: str) -> None:
         """Set the start command, unless there is one."""

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 from posixpath import dirname
 
-from services.builds.rules.planning import compiled, dockerfile, earlier, manifests, node, python, ruby
-from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick, WantedVariable
+from services.builds.rules.planning import checks, compiled, dockerfile, earlier, manifests, node, python, ruby
+from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick, WantedSetting, WantedVariable
 from services.builds.rules.planning.tree import BadSource, SourceTree
 from services.builds.rules.recipes import Recipe
 
@@ -32,6 +32,7 @@ _FIXED_PORT = re.compile(
 )
 _LOCAL_LISTENER = re.compile(r"""(?:\.listen\([^,()\n]{1,60}, ?|(?:Serve|Run)\()["'](localhost|127\.0\.0\.1)\b""")
 _CONFIGURED_PORT = re.compile(r"(?m)^(?:http|server|web):\n(?: .{0,200}\n){0,5} {1,4}port: ([0-9]{2,5})$")
+_STARTS_RUBY = re.compile(r"(?m)^web: {0,9}(\w{1,40}=\S{0,99} ){0,9}(bundle|ruby) ")
 _UNSTORABLE = re.compile("[\x00\ud800-\udfff]")
 LONGEST_COMMAND = 10_000
 
@@ -51,6 +52,7 @@ def make(source: SourceTree, recipe: Recipe) -> BuildPlan:
         plan.version = Pick(recipe.version, SETTINGS) or plan.version
         plan.install = Pick(recipe.install_command, SETTINGS) or plan.install
         plan.build = Pick(recipe.build_command, SETTINGS) or plan.build
+    checks.add(plan, source.at(plan.workdir or plan.folder))
     plan.allowed_hosts = python.allowed_hosts(tree.at(plan.folder))
     texts: list[Pick | WantedVariable] = [plan.install, plan.build, *plan.processes.values(), *plan.variables.values()]
     for one in texts:
@@ -78,14 +80,28 @@ def _make(tree: SourceTree, recipe: Recipe) -> BuildPlan:
         plan.assets = BuildPlan(Pick("node", tree.path(node.FILE)))
         node.add_commands(plan.assets, tree)
     if plan.builder.value in ("dockerfile", "static", "site"):  # other platforms run these in their own images
-        plan.processes = {name: one for name, one in plan.processes.items() if one.file.endswith("Procfile")}
+        _keep_only_procfile(plan)
     if plan.builder.value == "dockerfile" and dockerfile.has_command(plan, tree):
-        plan.processes.pop("web", None)
+        if web := plan.processes.pop("web", None):
+            plan.leave_out_command(web.file, "web")
     elif recipe.builder == "auto" and plan.builder.value != "dockerfile" and tree.first("Dockerfile"):
         plan.notes.append(
             "As on Heroku, the Dockerfile beside app.json is not used. To build it: --builder dockerfile."
         )
     return plan
+
+
+def _keep_only_procfile(plan: BuildPlan) -> None:
+    for name, command in list(plan.processes.items()):
+        if not command.file.endswith("Procfile"):
+            del plan.processes[name]
+            plan.leave_out_command(command.file, name)
+            if name == "release":
+                note = f"The preDeployCommand of {command.file} is left out. Set it as the release command (--release)."
+                plan.settings.append(WantedSetting(("release", "command"), note))
+    if plan.builder.value == "static" and plan.build:
+        plan.leave_out_command(plan.build.file, "build")
+        plan.build = Pick()
 
 
 def _left_out(plan: BuildPlan, tree: SourceTree) -> Iterator[str]:
@@ -132,6 +148,8 @@ def _begin(tree: SourceTree, recipe: Recipe) -> BuildPlan:
 def _language(tree: SourceTree) -> tuple[str, str]:
     """Return the builder, or the name of a language that has none, and the file that says so."""
     marker = tree.first(*_MARKERS) or next(iter(tree.find(r"[^/]+\.py")), "")
+    if marker == node.FILE and tree.first("Gemfile") and _STARTS_RUBY.search(tree.text("Procfile")):
+        marker = "Gemfile"
     return marker and _MARKERS.get(marker, "python"), marker
 
 

@@ -9,7 +9,7 @@ from dataclasses import replace
 from posixpath import dirname, join, normpath
 
 from anywhere.kubernetes.objects import mapping_at, text_at, value_at
-from services.builds.rules.planning import versions
+from services.builds.rules.planning import versions, wheels
 from services.builds.rules.planning.plan import BuildPlan, Pick, WantedVariable
 from services.builds.rules.planning.tree import SourceTree
 
@@ -25,7 +25,9 @@ _OF_PLATFORMS = {
     "RAILWAY_PUBLIC_DOMAIN": "${ANYWHERE_APP_HOST}",
 }
 _ENTRIES = ("main", "app", "server", "api", "application", "run", "wsgi", "asgi", "__init__")
-_APP = re.compile(r"(?m)^(\w+) *(?::[\w. ]{1,40})?= *(?:\w+\.)?(Flask|FastAPI|Starlette|Litestar|Quart|create_app)\(")
+_APP = re.compile(
+    r"(?m)^(\w+) *(?::[\w. ]{1,40})?= *(?:\w+\.)?(Flask|FastAPI|Starlette|Litestar|Quart|FastHTML|create_app)\("
+)
 _OWN_SERVER = re.compile(r"\b(run|serve)\(.{0,200}0\.0\.0\.0|run_app\(")
 _SQLITE_FOLDER = re.compile(
     r"""BASE_DIR(?:, ?| ?/ ?)["'](\w{1,40})(?:["'](?:, ?| ?/ ?)["']|/)[\w.-]{1,40}\.sqlite3?["']"""
@@ -37,11 +39,17 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
     """Add the version, the commands and the needs."""
     found = dependencies(tree)
     plan.add_needs(found)
-    plan.version = _version(tree)
+    plan.version = versions.declared(plan, SERIES) or _version(tree)
+    plan.asked_versions += _ranges(tree)
     if plan.version.value.startswith("2."):
         plan.notes.append(f"{plan.version.file} asks for Python 2, which needs a Dockerfile. This plan uses Python 3.")
         plan.version = Pick(SERIES[0])
     plan.manager, plan.install = _install(tree)
+    if tree.first("pdm.lock") and plan.install.file.endswith("pyproject.toml"):
+        plan.notes.append(
+            f"{tree.path('pdm.lock')} is not used, so the newest versions are installed. "
+            "Commit the result of `pdm export -o requirements.txt`."
+        )
     if tree.first("manage.py"):
         _django(plan, tree, has_other_server=any(map(_OTHER_DRIVER.search, found)))
     elif "streamlit" in found and not found.keys() & {"fastapi", "flask"}:
@@ -107,17 +115,27 @@ def _required(tree: SourceTree) -> list[str]:
     return [one for one in listed if isinstance(one, str)] if isinstance(listed, list) else []
 
 
-def _version(tree: SourceTree) -> Pick:
+def _ranges(tree: SourceTree) -> list[Pick]:
     project, pipfile = tree.data("pyproject.toml"), tree.data("Pipfile")
     wanted = text_at(project, "project", "requires-python") or text_at(
         project, "tool", "poetry", "dependencies", "python"
     )
-    return (
-        versions.pinned(tree, (".python-version", "runtime.txt"), "python", r"[23]\.[0-9]{1,2}")
-        or versions.fitting(text_at(pipfile, "requires", "python_version"), SERIES, tree.path("Pipfile"))
-        or versions.fitting(wanted, SERIES, tree.path("pyproject.toml"))
-        or Pick(SERIES[0])
-    )
+    return [
+        Pick(text_at(pipfile, "requires", "python_version"), tree.path("Pipfile")),
+        Pick(wanted, tree.path("pyproject.toml")),
+    ]
+
+
+def _version(tree: SourceTree) -> Pick:
+    pinned = versions.pinned(tree, (".python-version", "runtime.txt"), "python", r"[23]\.[0-9]{1,2}")
+    fitting = (versions.fitting(wanted.value, SERIES, wanted.file) for wanted in _ranges(tree))
+    return pinned or next(filter(None, fitting), Pick(SERIES[0]))
+
+
+def notes_on_pins(plan: BuildPlan, tree: SourceTree) -> Iterator[str]:
+    """Yield notes on pinned packages that are older than the plan's Python."""
+    files = _requirements_files(tree) or ["pyproject.toml"]
+    return wheels.notes(plan.version.value, {tree.path(name): tree.text(name) for name in files})
 
 
 def _install(tree: SourceTree) -> tuple[Pick, Pick]:

@@ -19,6 +19,8 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
     found = dependencies(tree)
     plan.add_needs(found)
     plan.version, plan.install = _version(tree), Pick("bundle install", tree.path("Gemfile"))
+    if wanted := re.search(r"""(?m)^ruby ["']([^"'\n]{1,30})""", tree.text("Gemfile")):
+        plan.asked_versions.append(Pick(wanted[1].replace("~>", "~="), tree.path("Gemfile")))
     if tree.first("bin/rails"):
         file = tree.path("bin/rails")
         of_file = f'[ -n "$DATABASE_URL" ] || {_RAILS} db:prepare; ' if "sqlite3" in found else ""

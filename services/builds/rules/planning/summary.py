@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from anywhere.kubernetes.objects import mapping_at, mappings_at, text_at, value_at
+from services.builds.rules.planning import gaps
 from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick, WantedVariable
 from services.builds.rules.planning.tree import BadSource
 
@@ -21,6 +22,7 @@ _LOCAL_SERVER = re.compile(
 )
 _SERVICES = {"database": "PostgreSQL", "cache": "Valkey or Redis", "kafka": "Kafka"}
 _ADDRESSES = {"database": "DATABASE_URL", "cache": "REDIS_URL"}
+MOST_LEFT_OUT = 100  # keys of one file
 
 
 @dataclass(frozen=True)
@@ -82,7 +84,24 @@ def rows(plan: BuildPlan, values: Mapping[str, Any]) -> list[PlanRow]:
         ]
     for binding, client in plan.needs.items():
         choices.append(("Needs", Pick(f"{_SERVICES[binding]} ({client.value})", client.file), f"bindings.{binding}"))
+    choices += [("Left out", Pick(_listed(keys), file), "") for file, keys in plan.left_out.items()]
     return [PlanRow(title, choice.value, choice.file, setting) for title, choice, setting in choices if choice]
+
+
+def _listed(keys: Mapping[str, str]) -> str:
+    """Return the keys that are left out, grouped by the option in their place; those without one come last."""
+    by_option: dict[str, list[str]] = {}
+    for key, option in list(keys.items())[:MOST_LEFT_OUT]:
+        by_option.setdefault(option, []).append(key)
+    parts = [f"{', '.join(names)} ({option})" for option, names in by_option.items() if option]
+    parts += [", ".join(by_option[""])] if "" in by_option else []
+    parts += [f"and {len(keys) - MOST_LEFT_OUT} more"] if len(keys) > MOST_LEFT_OUT else []
+    return _printable("; ".join(parts))
+
+
+def _printable(text: str) -> str:
+    """Return a text that quotes a source without what a terminal would obey or the database refuse."""
+    return "".join(letter if letter.isprintable() else "?" for letter in text[:10_000])
 
 
 def needs(plan: BuildPlan, values: Mapping[str, Any]) -> list[str]:
@@ -109,15 +128,15 @@ def notes(plan: BuildPlan, values: Mapping[str, Any]) -> list[str]:
         "web",
         "release",
         "job",
+        *plan.schedules,
         *(one.get("name") for key in ("workers", "cron") for one in mappings_at(values, key)),
     }
     for name in plan.processes.keys() - running if _is_app(values) else ():
         found.append(f"The process {name} does not run. To start it, add it to the workers (--worker {name}).")
-    if missing := [
-        name for name, one in plan.variables.items() if not (name in given or one.value or one.is_generated)
-    ]:
-        found.append(f"{plan.variables[missing[0]].file} asks for values of {', '.join(missing)}.")
-    return found
+    if _is_app(values):
+        found += gaps.of_settings(plan, values)
+    found += [*gaps.of_commands(plan, values), *gaps.of_variables(plan, values)]
+    return list(dict.fromkeys(map(_printable, found)))
 
 
 def _notes_on_hosts(plan: BuildPlan, values: Mapping[str, Any], given: set[str]) -> Iterator[str]:

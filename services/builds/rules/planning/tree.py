@@ -26,7 +26,7 @@ _READ = (
     r"Procfile|(app|railway|package)\.json|(render|pnpm-workspace|(docker-)?compose)\.ya?ml|(railway|pyproject)\.toml|Dockerfile[^/]*"
     r"|\.(python-version|node-version|nvmrc|tool-versions)|runtime\.txt|requirements([^/]*|/[^/]*)\.txt|Pipfile|go\.mod"
     r"|pom\.xml|build\.gradle(\.kts)?|Gemfile(\.lock)?|\.ruby-version|system\.properties|schema\.prisma|config\.ya?ml|next\.config\.m?[jt]s"
-    r"|settings/(base|common)\.py"
+    r"|settings/(base|common)\.py|\.?mise\.toml|pnpm-lock\.yaml|\.env\.(example|sample|template)|[a-z_-]*(build|start)\.sh"
     r"|(main|app|server|index|api|application|run|wsgi|asgi|streamlit_app|Home|settings|__init__)\.(py|[cm]?[jt]s|go)"
 )
 

@@ -3,21 +3,86 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
-from services.builds.rules.planning.plan import Pick
+from anywhere.kubernetes.objects import mapping_at
+from services.builds.rules.planning.declarations import leave_out_others
+from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick
 from services.builds.rules.planning.tree import SourceTree
 
 _COMPARISON = re.compile(r"(>=|<=|~=|!=|[<>^~]|=*) {0,3}v?([0-9]{1,3}(?:\.[0-9]{1,3}){0,2})")
+_PATCH = re.compile(r"[0-9]+\.[0-9]+\.[0-9]+")
+_MISE = ("mise.toml", ".mise.toml")
+# By builder: the name of the language, its names in .tool-versions and mise.toml, and its own version files.
+_NODE = ("Node.js", "nodejs|node", (".nvmrc", ".node-version"))
+_LANGUAGES = {
+    "python": ("Python", "python", (".python-version", "runtime.txt")), "node": _NODE, "site": _NODE,
+    "ruby": ("Ruby", "ruby", (".ruby-version",)), "go": ("Go", "golang|go", ()), "java": ("Java", "java", ()),
+}  # fmt: skip
+_ANY = ("*", "x", "lts", "lts/*", "system")
+_LTS_NAMES = {"lts/krypton": "24", "lts/jod": "22", "lts/iron": "20", "lts/hydrogen": "18", "lts/gallium": "16"}
 
 
 def pinned(tree: SourceTree, files: Sequence[str], tool: str, version: str) -> Pick:
     """Return the version that matches the pattern `version` in the first of these files, else that of the `tool`."""
-    starts = dict.fromkeys(files, "(?:v|python-|ruby-)?") | ({".tool-versions": f"{tool} +"} if tool else {})
+    starts = dict.fromkeys(files, "(?:v|python-|ruby-)?") | (_tool_lines(tool) if tool else {})
     for file, start in starts.items():
         if match := re.search(rf"(?m)^ {{0,9}}{start}({version})\b", tree.text(file)):
             return Pick(match[1], tree.path(file))
     return Pick()
+
+
+def _tool_lines(tool: str) -> dict[str, str]:
+    """Return, by the file of a version manager, the pattern of what stands before a tool's version."""
+    of_mise = rf"""(?:{tool}) ?= ?(?:\[|\{{ ?version ?= ?)?["']"""
+    return {".tool-versions": f"(?:{tool}) +", **dict.fromkeys(_MISE, of_mise)}
+
+
+def declared(plan: BuildPlan, offered: Sequence[str]) -> Pick:
+    """Return the series that a hosting platform's file asks for; there, it wins over the version files."""
+    return next(filter(None, (fitting(asked.value, offered, asked.file) for asked in plan.asked_versions)), Pick())
+
+
+def compare(plan: BuildPlan, tree: SourceTree) -> None:
+    """Add a note on each file that asks for another version than the plan has, unless a person has chosen that."""
+    if plan.builder.value not in _LANGUAGES or plan.version.file == SETTINGS:
+        return
+    language, taken = _LANGUAGES[plan.builder.value][0], plan.version.value
+    for asked in dict.fromkeys((*plan.asked_versions, *_in_version_files(plan.builder.value, tree))):
+        wanted = _LTS_NAMES.get(asked.value.lower(), asked.value.strip()[:60])
+        if not wanted or wanted in _ANY or (language == "Python" and wanted.startswith("2.")):  # that has its own note
+            continue
+        is_named = re.search(r"[a-uwyz]", wanted)  # such as latest, pypy3.10 or 3.13t
+        is_other_patch = _PATCH.fullmatch(wanted) and wanted != taken
+        is_enforced = asked.file.endswith("package.json")  # Yarn refuses another patch level than that of `engines`
+        if is_named or not fitting(wanted, [taken], "") or (is_other_patch and is_enforced):
+            plan.notes.append(
+                f"{asked.file} asks for {language} {wanted}, and the plan takes {taken}. "
+                "Name one version by its number, there or with --language-version."
+            )
+        elif is_other_patch:
+            plan.leave_out(asked.file, f"the patch level of {language} {wanted}", f"--language-version {wanted}")
+
+
+def leave_out_tools(plan: BuildPlan, tree: SourceTree) -> None:
+    """List what the files of version managers have besides the language. Raise BadSource for a broken one."""
+    if plan.builder.value not in _LANGUAGES:
+        return
+    own, mise = _LANGUAGES[plan.builder.value][1].split("|"), tree.first(*_MISE)
+    for tool in re.findall(r"(?m)^([\w-]{1,40}) ", tree.text(".tool-versions")):
+        if tool not in own:
+            plan.leave_out(tree.path(".tool-versions"), tool)
+    leave_out_others(plan, tree.path(mise), mapping_at(tree.data(mise), "tools"), own, {}, "tools.")
+    leave_out_others(plan, tree.path(mise), tree.data(mise), ("tools",), {"env": "--env"})
+
+
+def _in_version_files(builder: str, tree: SourceTree) -> Iterator[Pick]:
+    _, tool, files = _LANGUAGES[builder]
+    starts = dict.fromkeys(files, "(?:v|python-|ruby-)?") | _tool_lines(tool)
+    for file, start in starts.items():
+        if match := re.search(rf"(?m)^ {{0,9}}{start}([\w*][\w./*+-]{{0,59}})", tree.text(file)):
+            of_java = re.search("[0-9]+", match[1]) if builder == "java" else None  # its vendor comes first
+            yield Pick(of_java[0] if of_java else re.sub(r"-?p[0-9]+$", "", match[1]), tree.path(file))
 
 
 def fitting(wanted: str, offered: Sequence[str], file: str) -> Pick:
