@@ -41,12 +41,12 @@ def test_the_options_that_its_warnings_print_are_accepted_and_end_them(aw: Comma
     Path(folder, "render.yaml").write_text(
         "services:\n"
         "- {type: web, healthCheckPath: '/up?a=1&b=2', disk: {mountPath: /srv/files}}\n"
-        "- {type: cron, name: Digest, schedule: '0 6,18 * * *', startCommand: python digest.py}\n"
+        """- {type: cron, name: Digest, schedule: '0 6,18 * * *', startCommand: "send --to='a,b'"}\n"""
     )
     notes = aw.json("deploy", "news", folder, "--dry-run")["notes"]
     options = [word for note in notes for word in shlex.split(note[note.rindex("(--") + 1 : -2])]
     assert len(notes) == 3 and aw.json("deploy", "news", folder, "--dry-run", *options)["notes"] == []
-    aw.run("deploy", "news", "--image", "news:1", *options, "--wait")
+    aw.run("deploy", "news", folder, *options, "--wait")
     values = aw.json("services", "values", "news")["values"]
-    assert values["cron"] == [{"name": "digest", "schedule": "0 6,18 * * *"}]
+    assert values["cron"] == [{"name": "digest", "schedule": "0 6,18 * * *", "command": "send --to='a,b'"}]
     assert (values["health"]["path"], values["persistence"]["path"]) == ("/up?a=1&b=2", "/srv/files")

@@ -53,7 +53,7 @@ def test_a_blueprint_is_used_or_listed():
     assert {name: (one.value, one.is_generated) for name, one in made.variables.items()} == {
         "MODE": ("own", False), "SALT": ("", True),
     }  # fmt: skip
-    assert [(one.value, made.processes[name].value) for name, one in made.schedules.items()] == [
+    assert [(one.schedule, one.command) for one in made.schedules.values()] == [
         ("@daily", "python day.py"), ("@weekly", "python week.py"),
     ]  # fmt: skip
     assert set(shown(source)["Left out"].split("; ")) == {
@@ -62,6 +62,12 @@ def test_a_blueprint_is_used_or_listed():
         "orders.postgresMajorVersion (anywhere install postgresql)", "the group unused (--env)",
         "the patch level of Python 3.12.4 (--language-version 3.12.4)", "inventedNextYear, mail.disk",
     }  # fmt: skip
+
+
+def test_no_option_is_printed_that_would_replace_the_scheduled_commands_of_an_app():
+    source = {**PYTHON, "render.yaml": BLUEPRINT}
+    (note,) = [note for note in notes(source, {"cron": [{"name": "own"}]}) if "cron jobs" in note]
+    assert "(@weekly)" in note and "--set" not in note
 
 
 def test_the_first_environment_of_a_project_is_read():

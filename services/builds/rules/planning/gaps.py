@@ -9,7 +9,7 @@ from typing import Any
 
 from anywhere.kubernetes.objects import mapping_at, mappings_at, text_at, value_at
 from services.builds.rules.planning import programs
-from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick
+from services.builds.rules.planning.plan import SETTINGS, BuildPlan, CronJob, Pick
 
 _MIGRATION = re.compile(
     r"manage\.py migrate|alembic upgrade|flask db upgrade|\bdb:(migrate|prepare)\b|prisma (migrate deploy|db push)"
@@ -34,20 +34,21 @@ def of_settings(plan: BuildPlan, values: Mapping[str, Any]) -> Iterator[str]:
             way = f"Add a volume (--volume {shlex.quote(path)})." if not kept else f"The app's one volume is at {kept}."
             yield f"{file} keeps files in {path}, which are lost at each restart. {way}"
     present = [one.get("name") for one in mappings_at(values, "cron")]
-    absent = [(name, schedule) for name, schedule in plan.schedules.items() if name not in present][:20]
-    if absent:
+    if absent := [(name, job) for name, job in plan.schedules.items() if name not in present][:20]:
         # --set replaces a list, and so would remove the commands that the app has.
-        way = "cron" if present else f"--set {shlex.quote(_as_assignments(plan, absent))}"
-        jobs = ", ".join(f"{name} ({schedule.value})" for name, schedule in absent)
+        way = "cron" if present else f"--set {shlex.quote(_as_assignments(absent))}"
+        jobs = ", ".join(f"{name} ({job.schedule})" for name, job in absent)
         yield f"The cron jobs of {absent[0][1].file} do not run: {jobs}. Add them to the scheduled commands ({way})."
 
 
-def _as_assignments(plan: BuildPlan, schedules: list[tuple[str, Pick]]) -> str:
+def _as_assignments(jobs: list[tuple[str, CronJob]]) -> str:
+    """Return the jobs in the syntax of --set, with a placeholder for a command that is not one short line."""
     entries = []
-    for index, (name, schedule) in enumerate(schedules):
-        fields = {"name": name, "schedule": schedule.value.replace(",", r"\,")}
-        fields |= {} if name in plan.processes else {"command": "COMMAND"}
-        entries += [f"cron[{index}].{key}={text}" for key, text in fields.items()]
+    for index, (name, job) in enumerate(jobs):
+        command = job.command if 0 < len(job.command) <= 300 and job.command.isprintable() else "COMMAND"
+        for key, text in {"name": name, "schedule": job.schedule, "command": command}.items():
+            escaped = re.sub(r"[\\,]|^\{", r"\\\g<0>", text)
+            entries.append(f"cron[{index}].{key}={escaped}")
     return ",".join(entries)
 
 

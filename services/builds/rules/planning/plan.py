@@ -48,6 +48,15 @@ class WantedSetting:
     note: str
 
 
+@dataclass(frozen=True)
+class CronJob:
+    """A command that a source wants to run on a schedule."""
+
+    schedule: str
+    command: str
+    file: str
+
+
 @dataclass
 class BuildPlan:
     """How a source becomes an image, and how that starts.
@@ -75,7 +84,7 @@ class BuildPlan:
     asked_versions: list[Pick] = field(default_factory=list)  # of the language, besides those in its version files
     settings: list[WantedSetting] = field(default_factory=list)
     volumes: dict[str, str] = field(default_factory=dict)  # the file that asks, by folder
-    schedules: dict[str, Pick] = field(default_factory=dict)  # by process
+    schedules: dict[str, CronJob] = field(default_factory=dict)
     left_out: dict[str, dict[str, str]] = field(default_factory=dict)  # by file and key: the option in its place
     scripts: dict[str, str] = field(default_factory=dict)  # those of package.json by name, shell scripts by path
     packages: set[str] = field(default_factory=set)

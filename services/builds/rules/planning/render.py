@@ -10,7 +10,7 @@ from posixpath import join
 from anywhere.kubernetes.objects import Raw, mapping_at, mappings_at, text_at
 from services.builds.rules.planning import declarations
 from services.builds.rules.planning.declarations import as_text, leave_out_others
-from services.builds.rules.planning.plan import BuildPlan, Pick, WantedSetting, WantedVariable
+from services.builds.rules.planning.plan import BuildPlan, CronJob, WantedSetting, WantedVariable
 from services.builds.rules.planning.tree import SourceTree
 
 _LISTS = ("services", "databases", "envVarGroups")
@@ -130,16 +130,17 @@ def _add_process(plan: BuildPlan, service: Raw, web: Raw, file: str) -> bool:
     """Add a worker or a cron job, which runs with the web service's image and variables; return whether it is one."""
     kind, command = text_at(service, "type"), text_at(service, "startCommand")
     name = re.sub(r"[^a-z0-9-]", "-", text_at(service, "name").lower())[:20].strip("-") or kind
-    if kind not in ("worker", "cron") or name in ("web", "release", "job"):
-        return False
+    used = [*_used_keys(plan, service), "startCommand"]
     if kind == "cron":
-        if name in plan.schedules or name in plan.processes:  # long names can begin alike
+        if name in plan.schedules:  # long names can begin alike
             name = f"{name[:16]}-{len(plan.schedules) + 1}"
-        plan.schedules[name] = Pick(text_at(service, "schedule"), file)
-    elif not command:
+        command = command or text_at(service, "dockerCommand")
+        plan.schedules[name] = CronJob(text_at(service, "schedule"), command.strip(), file)
+        used += ["schedule", "dockerCommand"]
+    elif kind == "worker" and command and name not in ("web", "release"):
+        declarations.add_commands(plan, file, "", {name: command})
+    else:
         return False
-    declarations.add_commands(plan, file, "", {name: command})
-    used = [*_used_keys(plan, service), "startCommand", "schedule"]
     used += [key for key in ("buildCommand", "envVars") if service.get(key) == web.get(key)]
     options = {"envVars": "--env", "buildCommand": "--build", "numInstances": "--set workers"}
     leave_out_others(plan, file, service, used, options, f"{name}.")

@@ -128,7 +128,6 @@ def notes(plan: BuildPlan, values: Mapping[str, Any]) -> list[str]:
         "web",
         "release",
         "job",
-        *plan.schedules,
         *(one.get("name") for key in ("workers", "cron") for one in mappings_at(values, key)),
     }
     for name in plan.processes.keys() - running if _is_app(values) else ():
