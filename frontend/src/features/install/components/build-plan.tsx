@@ -48,7 +48,7 @@ function Choices({ rows }: { rows: Plan['rows'] }): ReactElement {
       <div className="stack">
         <dl className="kv">
           {rows.map(({ title, value, file }) => (
-            <Fragment key={title + value}>
+            <Fragment key={title + value + file}>
               <dt>{title}</dt>
               <dd className="break">
                 <code>{value}</code> {file && <span className="small dim block-line">from {file}</span>}
