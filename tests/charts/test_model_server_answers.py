@@ -78,7 +78,7 @@ def serve(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFacto
     """Return a function that serves a model by name. Requirements that name no pandas must get the newest."""
     folder = tmp_path_factory.mktemp("models")
     python = install(folder, *LIBRARIES, *{"2": ["pandas<3"], "3": []}[request.param])
-    run_script(python, REPOSITORY / "tests/support/logged_models.py", folder, *MODELS, "broken")
+    run_script(python, REPOSITORY / "tests/support/logged_models.py", folder, *MODELS, "broken", "texts_in_table")
 
     @cache
     def served(name: str) -> ServedModel:
@@ -207,6 +207,11 @@ def test_a_model_that_fails_on_its_example_ends_with_its_error_and_without_the_v
     with pytest.raises(ModelNotServed, match="own input example. ValueError: could not convert string") as ended:
         serve("broken")
     assert "ann@example.org" not in str(ended.value)
+
+
+def test_a_model_that_takes_a_table_for_one_text_ends(serve: Serve) -> None:
+    with pytest.raises(ModelNotServed, match=r"1 predictions for 3 rows\. .* list of texts"):
+        serve("texts_in_table")
 
 
 def test_a_forest_drifts_only_when_its_inputs_do(serve: Serve) -> None:

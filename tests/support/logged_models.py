@@ -79,6 +79,14 @@ def texts(folder: str) -> Logged:
     return ["good", "", "bad"], model.predict
 
 
+def texts_in_table(folder: str) -> Logged:
+    """A pipeline on texts with a table as its example, of which it reads only the column's name."""
+    table = pd.DataFrame({"review": ["a good film", "a bad film", "good acting"]})
+    model = make_pipeline(TfidfVectorizer(), LogisticRegression()).fit(table["review"], [True, False, True])
+    mlflow.sklearn.save_model(model, folder, input_example=table, **PICKLED)
+    return [], list
+
+
 def lightgbm_classifier(folder: str) -> Logged:
     """Categories, with a signature that calls them text and integer."""
     table, score = customers(600)

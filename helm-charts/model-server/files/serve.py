@@ -118,6 +118,20 @@ class ModelEndpoint(kserve.Model):
         except Exception as error:  # whatever the model raises
             sys.exit(f"The model fails on its own input example. {explained(error, body)}")
 
+    def require_prediction_per_row(self, example: Tensors, results: list[Tensors]) -> None:
+        """Exit if a scikit-learn model answers the columns of a table, not its rows. Other models may sum rows up."""
+        loader = self.model.pyfunc.metadata.flavors["python_function"].get("loader_module")
+        if loader != "mlflow.sklearn" or not (self.model.is_table and example):
+            return
+        rows = min(map(len, example.values()))
+        predictions = sum(min(map(len, result.values()), default=0) for result in results)
+        if predictions != rows and predictions == len(example) * len(results):
+            sys.exit(
+                f"The model fails on its own input example. It gives {predictions} predictions for {rows} rows. "
+                "A pipeline on texts reads only the column names of a table: log it with a list of texts as its "
+                "example, or select the column with a ColumnTransformer."
+            )
+
     def _outputs(self, inputs: Tensors) -> Tensors:
         return named(self.model.predict(self.model.argument(inputs)), OUTPUT)
 
@@ -230,6 +244,7 @@ def main() -> None:
         settings["name"], settings["version"], settings["folder"], settings["threads"], settings.get("timeout")
     )
     example, results = endpoint.try_example()
+    endpoint.require_prediction_per_row(example, results)
     # The portal reads this file. It has no path of its own, where every client could read a row of training data.
     if "exampleFile" in settings and example and (body := endpoint.request_to_try(example)):
         Path(settings["exampleFile"]).write_bytes(body)
