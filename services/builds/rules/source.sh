@@ -78,6 +78,7 @@ case $folder in /app/all | /app/all/*) ;; *) fail "The folder $FOLDER is a link 
 if [ -n "$PRINT" ]; then
   chmod -R u+w .
   find . -type f -printf '%P\0' | grep -zvE "$PRINT" | xargs -0r truncate -s0 --
+  find . -type f -name pnpm-lock.yaml -exec truncate -s '<100' {} +  # only its first line counts
   find . -type f -size +256k -exec truncate -s0 {} \; -exec truncate -s257k {} +  # too large to be read, but quick to send
   tar -cz --mtime=@0 . | base64 -w 8000 | sed 's/^/files: /'
   exit

@@ -88,6 +88,7 @@ def test_the_first_environment_of_a_project_is_read():
         ({"railway.json": '{"build": {"buildCommand": "a"}, "deploy": {"startCommand": "b"}}', "Dockerfile": "FROM a"},
          "the start command (--command); the build command (RUN in the Dockerfile)"),
         ({"fly.toml": ""}, "the whole file"),
+        ({**package(scripts={"build": "a"}), "requirements.txt": "", ".tool-versions": "nodejs 20\njq 1"}, "jq"),
         ({"mise.toml": "[tools]\npython = '3.13'\njq = '1'\n[env]\nA = 1"}, "env (--env); tools.jq"),
         ({"app.json": '{"a\\u0000\\u001b\\ud800": 1}'}, "a???"),
         ({"app.json": '{"expo": {}}', "compose.yaml": "services: {web: {ports: [80]}}"}, None),
@@ -140,7 +141,13 @@ def test_a_warning_ends_with_its_setting(source, words, remedy):
         (render(envVars=[{"fromGroup": "payments"}]), "takes variables from payments"),
         ({**package(engines={"node": "20.x"}), ".nvmrc": "22"}, "asks for Node.js 20.x, and the plan takes 22"),
         (package(engines={"node": "12"}), "asks for Node.js 12, and the plan takes 24"),
-        (package(engines={"node": "22.1.0"}), "asks for Node.js 22.1.0"),
+        ({**package(engines={"node": "22.1.0"}), "yarn.lock": ""}, "Yarn refuses any other patch level"),
+        ({"requirements.txt": "numpy==1.19.5"}, "Raise the pins."),
+        ({"requirements.txt": "numpy==1.22.0"}, "--language-version 3.10"),
+        ({"requirements.txt": 'numpy==1.26.4 ; python_version >= "3.9" and python_version < "4.0"'}, "numpy 1.26.4"),
+        ({"requirements.txt": "greenlet==3.2.2", ".python-version": "3.14"}, "newer than greenlet 3.2.2"),
+        (render(healthCheckPath="/up?a=1,replicas=0"), r"(--set 'health.path=/up?a=1\,replicas=0')"),
+        ({"requirements.txt": "psycopg", "main.py": "A = os.environ['PGHOST']"}, "--bind SERVICE"),
         ({**package(), ".nvmrc": "lts/iron"}, "asks for Node.js 20"),
         ({**package(engines={"yarn": "4.x"}), "yarn.lock": ""}, "asks for yarn 4.x, and the plan takes yarn 1"),
         ({**PYTHON, ".python-version": "pypy3.10"}, "asks for Python pypy3.10"),
@@ -156,6 +163,7 @@ def test_a_warning_ends_with_its_setting(source, words, remedy):
         ({"requirements.txt": "Pillow==9.5.0\nnumpy==1.26.4 # a"}, "--language-version 3.11"),
         ({"pyproject.toml": '[project]\ndependencies = ["pydantic[email]==2.5.3"]'}, "newer than pydantic 2.5.3"),
         ({"pyproject.toml": "", "pdm.lock": ""}, "pdm.lock is not used"),
+        ({**PYTHON, "mise.toml": "[tools]\npython: 3.11"}, "mise.toml cannot be read"),
         ({**PYTHON, "nixpacks.toml": ""}, "nixpacks.toml is not read"),
     ],
 )  # fmt: skip
@@ -170,6 +178,11 @@ def test_a_gap_is_named(source, words):
         {**package(), ".nvmrc": "lts/krypton"},
         {"Gemfile": "ruby '~> 3.2.0'", ".ruby-version": "ruby-3.2.2"},
         {"go.mod": "go 1.21"},
+        package(engines={"node": "22.1.0"}),
+        {**package(volta={"node": "24.1.0"}), "yarn.lock": ""},
+        {**package(), "mise.toml": '[tools]\njq = "1"\n[tasks]\nnode = "node a.js"'},
+        {"Dockerfile": "FROM a\nVOLUME /tmp /var/cache/nginx"},
+        {"requirements.txt": "numpy==2.0.2 ; python_full_version < '3.10'"},
         package(scripts={"start": "nodemon a.js; echo 'a; bun b'"}, devDependencies={"nodemon": "1", "playwright": ""}),
         package(scripts={"start": "npm start"}),
         {**package(scripts={"start": "pnpm serve"}), "pnpm-lock.yaml": ""},
@@ -211,6 +224,11 @@ def test_a_build_that_migrates_is_named_unless_it_gets_the_database(source):
         (package(engines={"node": "21.x", "pnpm": "^9.1"}), {"Language": "Node.js 21", "Package manager": "pnpm@^9.1"}),
         ({**package(engines={"pnpm": ">=8 <10"}), "pnpm-lock.yaml": ""}, {"Package manager": "pnpm@9"}),
         ({**package(), "pnpm-lock.yaml": "lockfileVersion: '6.0'"}, {"Package manager": "pnpm@8"}),
+        ({**package(), "pnpm-lock.yaml": "lockfileVersion: '6.0'" + "\n" * 300_000}, {"Package manager": "pnpm@8"}),
+        ({**package(engines={"pnpm": ">=9"}), "pnpm-lock.yaml": "lockfileVersion: '6.0'"},
+         {"Package manager": "pnpm@9"}),
+        ({**package(engines={"node": ">=18"}), "mise.toml": '[tools]\nnode = "20"'}, {"Language": "Node.js 20"}),
+        ({"Gemfile": "", "mise.toml": '[tools]\nruby = "3.3.5"'}, {"Language": "Ruby 3.3.5"}),
         ({**package(engines={"pnpm": "9"}), "package-lock.json": ""},
          {"Install": "npm ci --include=dev --prefer-offline"}),
         (package(scripts={"start": "bun a.ts"}), {"Package manager": "bun@1"}),
@@ -221,3 +239,30 @@ def test_a_build_that_migrates_is_named_unless_it_gets_the_database(source):
 )  # fmt: skip
 def test_the_plan_provides_what_is_asked_for(source, rows):
     assert rows.items() <= shown(source).items()
+
+
+@pytest.mark.parametrize(
+    ("source", "language"),
+    [
+        ({**package(engines={"node": "22.x"}), "mise.toml": '[tools]\nnode = "20"'}, "Node.js 22"),
+        ({**package(engines={"node": "22.x"}), ".tool-versions": "node 20"}, "Node.js 22"),
+        ({"Gemfile": "ruby '~> 3.2.0'", "mise.toml": '[tools]\nruby = "3.3"'}, "Ruby 3.2"),
+        ({"pyproject.toml": 'project.requires-python = ">=3.12"', "mise.toml": '[tools]\npython = "3.11"'},
+         "Python 3.13"),
+        (render(envVars=[{"key": "PYTHON_VERSION", "value": "3.10.4"}])
+         | {"pyproject.toml": 'project.requires-python = ">=3.12"'}, "Python 3.13"),
+    ],
+)  # fmt: skip
+def test_a_version_that_the_installer_would_refuse_is_named_and_not_taken(source, language):
+    assert shown(source)["Language"] == language
+    assert ["and the plan takes" in note for note in notes(source)] == [True]
+
+
+def test_lock_files_do_not_use_up_what_the_portal_reads():
+    locks = {f"example{number}/pnpm-lock.yaml": "\n" * 250_000 for number in range(9)}
+    assert shown({**package(), **locks, "src/main.js": "app.listen(3000);" + " " * 100_000})["Port"] == "3000"
+
+
+def test_a_long_folder_is_not_cut_inside_its_quotes():
+    blueprint = yaml.dump({"services": [{"type": "pserv", "name": "a", "rootDir": "a b" * 60}]})
+    assert shown({**PYTHON, "render.yaml": blueprint})["Left out"] == "the pserv service a (deploy it separately)"

@@ -47,6 +47,7 @@ def fetch(tmp_path):
 def test_a_job_without_a_plan_prints_what_the_portal_would_have_read(fetch):
     source = {"my app/Procfile": "web: serve", "my app/a.py": "private", "other/Procfile": "web: other"}
     source["my app/package.json"] = " " * (tree.FILE_BYTES + 1)
+    source["my app/pnpm-lock.yaml"] = "lockfileVersion: '6.0'" + "\n" * tree.FILE_BYTES
     pattern = tree.read_pattern("my app", "Dockerfile")
     printed = b"".join(b64decode(line[7:]) for line in fetch(archive_of(source), PRINT=pattern)[2] if "files: " in line)
     assert tree.of_archive(printed, pattern) == tree.of_archive(archive_of(source), pattern)

@@ -21,7 +21,11 @@ def add(plan: BuildPlan, tree: SourceTree) -> None:
     versions.compare(plan, tree)
     required.add_variables(plan, tree)
     plan.scripts = {file: tree.text(file) for file in tree.find(r"(\w+/)?[a-z_-]*(build|start)\.sh")[:10]}
-    for check in (versions.leave_out_tools, _add_libraries, _add_package_json):
+    try:
+        versions.leave_out_tools(plan, tree)
+    except BadSource as error:
+        plan.notes.append(str(error))
+    for check in (_add_libraries, _add_package_json):
         with suppress(BadSource):  # a builder that needs the broken file has refused it already
             check(plan, tree)
     if plan.builder.value == "python":

@@ -68,9 +68,15 @@ def add_variable(plan: BuildPlan, name: str, wanted: WantedVariable) -> None:
 def add_health_path(plan: BuildPlan, path: str, file: str) -> None:
     """Ask for the health check, if there is a path."""
     if path:
-        option = shlex.quote(f"health.path={path[:200]}")
+        option = shlex.quote(assignment("health.path", path, "PATH"))
         note = f"The health check of {file} is left out, so an open port counts as ready. Add it (--set {option})."
         plan.settings.append(WantedSetting(("health", "path"), note))
+
+
+def assignment(path: str, text: str, placeholder: str) -> str:
+    """Return a value in the syntax of --set, with the placeholder for a text that is not one short line."""
+    shown = text if 0 < len(text) <= 300 and text.isprintable() else placeholder
+    return path + "=" + re.sub(r"[\\,]|^\{", r"\\\g<0>", shown)
 
 
 def as_text(value: Any) -> str:

@@ -12,6 +12,7 @@ from services.builds.rules.planning.tree import BadSource, SourceTree
 _NEWEST = re.compile(r"(?i)FROM (?:docker\.io/)?(?:library/)?(python|node|ruby)(?::[a-z-]{1,30})?(?: |$)")
 _OWNER = re.compile(r"(?i)COPY .{0,99}--chown=(app|appuser|python|nonroot)[: ]")  # kaniko fails if there is none
 _COPY = re.compile(r"(?i)(?:COPY|ADD)(?: +--(?:chown|chmod|link)\S*){0,3} +((?:[\w.][\w./-]{0,200} +){1,9})[^\s\\]")
+_TEMPORARY = re.compile(r"/(tmp|run|var/(tmp|run|cache))(/|$)")
 
 
 def fill(plan: BuildPlan, tree: SourceTree) -> None:
@@ -36,7 +37,8 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
         plan.leave_out(plan.build.file, "the build command", "RUN in the Dockerfile")
     plan.build, file = Pick(), tree.path(plan.dockerfile)
     for listed in re.findall(r"(?im)^VOLUME +(.{1,500})", _last_stage(plan, tree))[:5]:
-        plan.volumes |= dict.fromkeys(re.findall(r"""(?<![^\s"'])/[^\s"',\]$]+(?![^\s"'])""", listed), file)
+        paths = re.findall(r"""(?<![^\s"'])/[^\s"',\]$]+(?![^\s"'])""", listed)
+        plan.volumes |= {path: file for path in paths if not _TEMPORARY.match(path)}
     commands = re.findall(r"(?im)^RUN +(.+)", tree.text(plan.dockerfile).replace("\\\n", " "))
     plan.dockerfile_commands = Pick("\n".join(commands), file)
 

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from anywhere.kubernetes.objects import mapping_at, mappings_at, text_at, value_at
 from services.builds.rules.planning import programs
+from services.builds.rules.planning.declarations import assignment
 from services.builds.rules.planning.plan import SETTINGS, BuildPlan, CronJob, Pick
 
 _MIGRATION = re.compile(
@@ -42,14 +43,11 @@ def of_settings(plan: BuildPlan, values: Mapping[str, Any]) -> Iterator[str]:
 
 
 def _as_assignments(jobs: list[tuple[str, CronJob]]) -> str:
-    """Return the jobs in the syntax of --set, with a placeholder for a command that is not one short line."""
-    entries = []
-    for index, (name, job) in enumerate(jobs):
-        command = job.command if 0 < len(job.command) <= 300 and job.command.isprintable() else "COMMAND"
-        for key, text in {"name": name, "schedule": job.schedule, "command": command}.items():
-            escaped = re.sub(r"[\\,]|^\{", r"\\\g<0>", text)
-            entries.append(f"cron[{index}].{key}={escaped}")
-    return ",".join(entries)
+    return ",".join(
+        assignment(f"cron[{index}].{key}", text, key.upper())
+        for index, (name, job) in enumerate(jobs)
+        for key, text in {"name": name, "schedule": job.schedule, "command": job.command}.items()
+    )
 
 
 def of_commands(plan: BuildPlan, values: Mapping[str, Any]) -> Iterator[str]:
@@ -85,10 +83,10 @@ def _of_programs(name: str, command: Pick, missing: list[str]) -> Iterator[str]:
         )
 
 
-def of_variables(plan: BuildPlan, values: Mapping[str, Any]) -> Iterator[str]:
-    """Yield a note on each file that asks for variables which only a person can give."""
+def of_variables(plan: BuildPlan, values: Mapping[str, Any], needs: Sequence[str]) -> Iterator[str]:
+    """Yield a note on each file that asks for variables which no binding gives, present or among the `needs`."""
     given = {*mapping_at(values, "env"), *mapping_at(values, "secrets")}
-    bound = [name for name, secret in mapping_at(values, "bindings").items() if secret]
+    bound = [*needs, *(name for name, secret in mapping_at(values, "bindings").items() if secret)]
     prefixes = tuple(prefix for name in bound for prefix in _OF_BINDINGS.get(name, (f"{name.upper()}_",)))
     missing: dict[str, list[str]] = {}
     for name, wanted in plan.variables.items():

@@ -20,7 +20,7 @@ _LOCKS = {
 }  # fmt: skip
 _BERRY = "@yarnpkg/cli-dist"  # Yarn 2 and later
 _PNPM_SERIES = ("10", "11", "9", "8", "7")
-_PNPM_OF_LOCKS = {"5.4": "7", "6.0": "8", "6.1": "8"}  # pnpm 10 refuses these formats
+_PNPM_OF_LOCKS = {"5.4": ("7",), "6.0": ("8", "9"), "6.1": ("8", "9")}  # pnpm 10 refuses these formats
 _DEVELOPMENT = re.compile(
     r"react-scripts|ng serve|vite(?! preview)|astro dev|vue-cli-service|webpack|parcel|gatsby|docusaurus"
 )
@@ -54,7 +54,9 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
 def add_commands(plan: BuildPlan, tree: SourceTree) -> None:
     """Add the version, the package manager, and the commands that install and build."""
     top = tree.at("") if plan.workdir else tree
-    plan.version = versions.declared(plan, SERIES) or _version(tree) or _version(top) or Pick(SERIES[0])
+    engines = [text_at(place.data(FILE), "engines", "node") for place in (tree, top)]
+    declared = versions.within(versions.declared(plan, SERIES), *engines)
+    plan.version = declared or _version(tree, engines) or _version(top, engines) or Pick(SERIES[0])
     for keys in (("engines", "node"), ("volta", "node")):
         plan.asked_versions.append(Pick(text_at(tree.data(FILE), *keys), tree.path(FILE)))
     plan.manager, lock = _manager(top), top.first(*_LOCKS)
@@ -113,10 +115,11 @@ def _script(tree: SourceTree, name: str) -> str:
     return text_at(tree.data(FILE), "scripts", name)
 
 
-def _version(tree: SourceTree) -> Pick:
+def _version(tree: SourceTree, engines: list[str]) -> Pick:
     wanted = text_at(tree.data(FILE), "engines", "node")
-    pinned = versions.pinned(tree, (".nvmrc", ".node-version"), "nodejs|node", "[0-9]{2}")
-    return pinned or versions.fitting(wanted, SERIES, tree.path(FILE))
+    pinned = versions.pinned(tree, (".nvmrc", ".node-version"), "nodejs", "[0-9]{2}")
+    of_mise = versions.within(versions.of_mise(tree, "nodejs|node", "[0-9]{2}"), *engines)
+    return pinned or of_mise or versions.fitting(wanted, SERIES, tree.path(FILE))
 
 
 def _manager(tree: SourceTree) -> Pick:
@@ -141,7 +144,8 @@ def _pnpm(tree: SourceTree) -> Pick:
         return Pick(f"pnpm@{wanted}", tree.path(FILE))
     written = re.match(r"lockfileVersion: '?([0-9.]{3})", tree.text("pnpm-lock.yaml"))
     if written and written[1] in _PNPM_OF_LOCKS:
-        return Pick(f"pnpm@{_PNPM_OF_LOCKS[written[1]]}", tree.path("pnpm-lock.yaml"))
+        readers = _PNPM_OF_LOCKS[written[1]]
+        return Pick(f"pnpm@{versions.fitting(wanted, readers, '').value or readers[0]}", tree.path("pnpm-lock.yaml"))
     series = versions.fitting(wanted, _PNPM_SERIES, tree.path(FILE)) if tree.first("pnpm-lock.yaml") else Pick()
     return Pick(f"pnpm@{series.value}", series.file) if series else Pick()
 

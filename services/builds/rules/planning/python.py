@@ -39,7 +39,7 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
     """Add the version, the commands and the needs."""
     found = dependencies(tree)
     plan.add_needs(found)
-    plan.version = versions.declared(plan, SERIES) or _version(tree)
+    plan.version = _version(plan, tree)
     plan.asked_versions += _ranges(tree)
     if plan.version.value.startswith("2."):
         plan.notes.append(f"{plan.version.file} asks for Python 2, which needs a Dockerfile. This plan uses Python 3.")
@@ -126,10 +126,16 @@ def _ranges(tree: SourceTree) -> list[Pick]:
     ]
 
 
-def _version(tree: SourceTree) -> Pick:
-    pinned = versions.pinned(tree, (".python-version", "runtime.txt"), "python", r"[23]\.[0-9]{1,2}")
-    fitting = (versions.fitting(wanted.value, SERIES, wanted.file) for wanted in _ranges(tree))
-    return pinned or next(filter(None, fitting), Pick(SERIES[0]))
+def _version(plan: BuildPlan, tree: SourceTree) -> Pick:
+    series, ranges = r"[23]\.[0-9]{1,2}", _ranges(tree)
+    enforced = [wanted.value for wanted in ranges]
+    choices = (
+        versions.within(versions.declared(plan, SERIES), *enforced),
+        versions.pinned(tree, (".python-version", "runtime.txt"), "python", series),
+        versions.within(versions.of_mise(tree, "python", series), *enforced),
+        *(versions.fitting(wanted.value, SERIES, wanted.file) for wanted in ranges),
+    )
+    return next(filter(None, choices), Pick(SERIES[0]))
 
 
 def notes_on_pins(plan: BuildPlan, tree: SourceTree) -> Iterator[str]:

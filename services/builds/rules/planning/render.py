@@ -51,7 +51,8 @@ def read(plan: BuildPlan, tree: SourceTree) -> None:
             _leave_out_settings(plan, service, file, "valkey")
         elif not (is_server and is_own(service) and _add_process(plan, service, web, file)):
             folder = "" if is_own(service) else text_at(service, "rootDir")
-            way = f"with --subfolder {shlex.quote(folder)}" if folder else "separately"
+            quoted = shlex.quote(folder)  # a longer one would be cut inside its quotes
+            way = f"with --subfolder {quoted}" if folder and len(quoted) <= 100 else "separately"
             plan.leave_out(file, f"the {kind} service {name}", f"deploy it {way}")
     for database in databases:
         if is_server:

@@ -50,6 +50,7 @@ def _version(tree: SourceTree) -> Pick:
     locked = re.search(r"RUBY VERSION\n {1,9}ruby ([2-9]\.[0-9]{1,2})", tree.text("Gemfile.lock"))
     return (
         versions.pinned(tree, (".ruby-version",), "ruby", version)
+        or versions.within(versions.of_mise(tree, "ruby", version), line.replace("~>", "~="))
         or Pick(locked[1] if locked else "", tree.path("Gemfile.lock"))
         or versions.fitting(line.replace("~>", "~="), SERIES, tree.path("Gemfile"))
         or Pick(SERIES[0])

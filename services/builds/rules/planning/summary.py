@@ -134,7 +134,7 @@ def notes(plan: BuildPlan, values: Mapping[str, Any]) -> list[str]:
         found.append(f"The process {name} does not run. To start it, add it to the workers (--worker {name}).")
     if _is_app(values):
         found += gaps.of_settings(plan, values)
-    found += [*gaps.of_commands(plan, values), *gaps.of_variables(plan, values)]
+    found += [*gaps.of_commands(plan, values), *gaps.of_variables(plan, values, needs(plan, values))]
     return list(dict.fromkeys(map(_printable, found)))
 
 

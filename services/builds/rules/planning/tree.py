@@ -12,7 +12,7 @@ import zlib
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from itertools import accumulate
-from posixpath import normpath
+from posixpath import basename, normpath
 from typing import Any
 
 from anywhere.kubernetes.objects import Raw
@@ -22,6 +22,7 @@ from catalog.rules.faults import ArchiveRefused
 
 FILE_BYTES, READ_BYTES, UNPACKED_BYTES = 256 << 10, 2 << 20, 128 << 20
 MOST_FILES, MOST_PATHS, PATH_CHARACTERS = 200, 200_000, 10_000_000
+_LOCK_BYTES = 100  # of pnpm-lock.yaml, which is large and has its format in the first line; source.sh cuts it too
 _READ = (
     r"Procfile|(app|railway|package)\.json|(render|pnpm-workspace|(docker-)?compose)\.ya?ml|(railway|pyproject)\.toml|Dockerfile[^/]*"
     r"|\.(python-version|node-version|nvmrc|tool-versions)|runtime\.txt|requirements([^/]*|/[^/]*)\.txt|Pipfile|go\.mod"
@@ -113,7 +114,8 @@ def _parse(name: str, text: str) -> Any:
 
 def of_files(paths: Iterable[str], contents: Mapping[str, bytes]) -> SourceTree:
     """Return a source with these contents, in their order, as far as the limits allow."""
-    small = {path: content for path, content in contents.items() if len(content) <= FILE_BYTES}
+    beginnings = {path: contents[path][:_LOCK_BYTES] for path in contents if basename(path) == "pnpm-lock.yaml"}
+    small = {path: content for path, content in {**contents, **beginnings}.items() if len(content) <= FILE_BYTES}
     totals = zip(small, accumulate(map(len, small.values())), strict=True)
     return SourceTree(frozenset(paths), {path: small[path] for path, total in totals if total <= READ_BYTES})
 

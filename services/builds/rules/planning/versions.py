@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
-from anywhere.kubernetes.objects import mapping_at
+from anywhere.kubernetes.objects import mapping_at, text_at
 from services.builds.rules.planning.declarations import leave_out_others
 from services.builds.rules.planning.plan import SETTINGS, BuildPlan, Pick
 from services.builds.rules.planning.tree import SourceTree
@@ -25,17 +25,33 @@ _LTS_NAMES = {"lts/krypton": "24", "lts/jod": "22", "lts/iron": "20", "lts/hydro
 
 def pinned(tree: SourceTree, files: Sequence[str], tool: str, version: str) -> Pick:
     """Return the version that matches the pattern `version` in the first of these files, else that of the `tool`."""
-    starts = dict.fromkeys(files, "(?:v|python-|ruby-)?") | (_tool_lines(tool) if tool else {})
+    starts = dict.fromkeys(files, "(?:v|python-|ruby-)?") | ({".tool-versions": f"{tool} +"} if tool else {})
+    return next(_matches(tree, starts, rf"({version})\b"), Pick())
+
+
+def of_mise(tree: SourceTree, tool: str, version: str) -> Pick:
+    """Return the version of a tool that matches the pattern `version`, in the files that mise reads."""
+    return next(_matches(tree, _tool_lines(tool), rf"({version})\b"), Pick())
+
+
+def within(version: Pick, *ranges: str) -> Pick:
+    """Return the version unless one of the project's own ranges excludes it, since installers enforce those."""
+    binding = [wanted for wanted in ranges if _COMPARISON.search(wanted[:200].split("||")[0])]
+    return version if version and all(fitting(wanted, [version.value], "") for wanted in binding) else Pick()
+
+
+def _matches(tree: SourceTree, starts: Mapping[str, str], version: str) -> Iterator[Pick]:
+    """Yield the version of each file that has a line with its start. Of mise's files, only the tools count."""
     for file, start in starts.items():
-        if match := re.search(rf"(?m)^ {{0,9}}{start}({version})\b", tree.text(file)):
-            return Pick(match[1], tree.path(file))
-    return Pick()
+        text = tree.text(file).partition("[tools]")[2].partition("\n[")[0] if file in _MISE else tree.text(file)
+        if match := re.search(rf"(?m)^ {{0,9}}{start}{version}", text):
+            yield Pick(match[1], tree.path(file))
 
 
 def _tool_lines(tool: str) -> dict[str, str]:
     """Return, by the file of a version manager, the pattern of what stands before a tool's version."""
-    of_mise = rf"""(?:{tool}) ?= ?(?:\[|\{{ ?version ?= ?)?["']"""
-    return {".tool-versions": f"(?:{tool}) +", **dict.fromkeys(_MISE, of_mise)}
+    in_toml = rf"""(?:{tool}) ?= ?(?:\[|\{{ ?version ?= ?)?["']"""
+    return {".tool-versions": f"(?:{tool}) +", **dict.fromkeys(_MISE, in_toml)}
 
 
 def declared(plan: BuildPlan, offered: Sequence[str]) -> Pick:
@@ -54,14 +70,25 @@ def compare(plan: BuildPlan, tree: SourceTree) -> None:
             continue
         is_named = re.search(r"[a-uwyz]", wanted)  # such as latest, pypy3.10 or 3.13t
         is_other_patch = _PATCH.fullmatch(wanted) and wanted != taken
-        is_enforced = asked.file.endswith("package.json")  # Yarn refuses another patch level than that of `engines`
-        if is_named or not fitting(wanted, [taken], "") or (is_other_patch and is_enforced):
+        if is_named or not fitting(wanted, [taken], ""):
             plan.notes.append(
                 f"{asked.file} asks for {language} {wanted}, and the plan takes {taken}. "
                 "Name one version by its number, there or with --language-version."
             )
+        elif is_other_patch and _is_enforced(plan, tree, asked):
+            plan.notes.append(
+                f"{asked.file} asks for {language} {wanted}, and Yarn refuses any other patch level. "
+                f"Write {taken}.x in its engines, or take that one (--language-version {wanted})."
+            )
         elif is_other_patch:
             plan.leave_out(asked.file, f"the patch level of {language} {wanted}", f"--language-version {wanted}")
+
+
+def _is_enforced(plan: BuildPlan, tree: SourceTree, asked: Pick) -> bool:
+    """Return whether this is the version of `engines`, which only Yarn 1 enforces."""
+    if not (plan.manager.value.startswith("yarn@") and asked.file == tree.path("package.json")):
+        return False
+    return asked.value == text_at(tree.data("package.json"), "engines", "node")
 
 
 def leave_out_tools(plan: BuildPlan, tree: SourceTree) -> None:
@@ -69,6 +96,7 @@ def leave_out_tools(plan: BuildPlan, tree: SourceTree) -> None:
     if plan.builder.value not in _LANGUAGES:
         return
     own, mise = _LANGUAGES[plan.builder.value][1].split("|"), tree.first(*_MISE)
+    own += _NODE[1].split("|") if plan.assets else []
     for tool in re.findall(r"(?m)^([\w-]{1,40}) ", tree.text(".tool-versions")):
         if tool not in own:
             plan.leave_out(tree.path(".tool-versions"), tool)
@@ -79,10 +107,9 @@ def leave_out_tools(plan: BuildPlan, tree: SourceTree) -> None:
 def _in_version_files(builder: str, tree: SourceTree) -> Iterator[Pick]:
     _, tool, files = _LANGUAGES[builder]
     starts = dict.fromkeys(files, "(?:v|python-|ruby-)?") | _tool_lines(tool)
-    for file, start in starts.items():
-        if match := re.search(rf"(?m)^ {{0,9}}{start}([\w*][\w./*+-]{{0,59}})", tree.text(file)):
-            of_java = re.search("[0-9]+", match[1]) if builder == "java" else None  # its vendor comes first
-            yield Pick(of_java[0] if of_java else re.sub(r"-?p[0-9]+$", "", match[1]), tree.path(file))
+    for asked in _matches(tree, starts, r"([\w*][\w./*+-]{0,59})"):
+        of_java = re.search("[0-9]+", asked.value) if builder == "java" else None  # its vendor comes first
+        yield Pick(of_java[0] if of_java else re.sub(r"-?p[0-9]+$", "", asked.value), asked.file)
 
 
 def fitting(wanted: str, offered: Sequence[str], file: str) -> Pick:
