@@ -20,6 +20,7 @@ export function SourceDialog({ service, org, onClose }: ServiceProps & { onClose
   const follow = useFollow(org)
   const schemasText = schemas ?? query.data?.latest?.excluded_schemas.join(', ') ?? ''
   const excluded_schemas = schemasText.split(',').flatMap((name) => name.trim() || [])
+  const schemaFields = excluded_schemas.map((_, index) => `excluded_schemas.${index}`)
   const confirm = () =>
     file
       ? follow(send.mutateAsync({ file, excluded_schemas }))
@@ -69,13 +70,13 @@ export function SourceDialog({ service, org, onClose }: ServiceProps & { onClose
                   label="Schemas to leave out"
                   autoComplete="off"
                   help="Optional, with commas between them. The hosting provider's own are left out anyway."
-                  errors={fieldErrors(check.error).excluded_schemas}
+                  errors={schemaFields.flatMap((name) => fieldErrors(check.error)[name] ?? [])}
                   disabled={send.isPending}
                   value={schemasText}
                   onChange={({ target }) => setSchemas(target.value)}
                 />
               )}
-              <FormProblem error={check.error} fields={['uri', 'excluded_schemas']} />
+              <FormProblem error={check.error} fields={['uri', ...schemaFields]} />
             </div>
           )
         }
