@@ -82,7 +82,7 @@ drill:
 download:
   - {extension: sql, command: [bash, /settings/verbs.sh, download]}
 import:
-  - {schemes: [mysql, mariadb, mysql2], takesFiles: true, files: [import/import.sh, import/portable.pl], command: bash /import/import.sh}
+  - {schemes: [mysql, mariadb, mysql2], takesFiles: true, files: [import/import.sh, import/portable.pl, import/settings.pl], command: bash /import/import.sh}
 users:
   access: {read: {access: read}, write: {access: write}, owner: {access: owner}}
   forBindings: true

@@ -5,9 +5,11 @@
 set -euo pipefail
 # shellcheck source=election.sh
 . /settings/election.sh
+# shellcheck source=imported.sh
+. /settings/imported.sh
 data=/data/mysql account=/var/run/secrets/kubernetes.io/serviceaccount server='' is_up='' mariadbd=(mariadbd --defaults-file=/tmp/my.cnf)
 
-sql() { timeout 5 mariadb --no-defaults --socket=/tmp/mariadb.sock --skip-ssl --user=root -NB -e "$1"; }
+sql() { timeout 5 mariadb --no-defaults --socket=/tmp/mariadb.sock --skip-ssl --user=root --init-command="SET sql_mode = ''" --default-character-set=utf8mb4 --raw -NB -e "$1"; }
 pause() { sleep "$1" & wait $!; }
 
 # The same answer serves the other servers and the readiness probe.
@@ -135,13 +137,17 @@ keep_labels() {
 # Returns when MariaDB has to start again, because it is cut off from the majority or does not answer.
 watch() {
   local seen status state own writer is_member read_only members role recorded='' inside_at=$SECONDS labelled='' labelled_at=0
+  local imported scheduler has_events=''
+  applied='' applied_names=()
   touch /tmp/certificate-loaded
   while kill -0 "$server" 2>/dev/null; do
     seen=$(sql "SHOW STATUS WHERE variable_name IN ('wsrep_cluster_status', 'wsrep_gcomm_uuid', 'wsrep_local_state');
       SELECT 'row', id, id IN (SELECT node_uuid FROM mysql.wsrep_cluster_members), @@read_only,
-        (SELECT GROUP_CONCAT(node_name) FROM mysql.wsrep_cluster_members) FROM anywhere.writer" 2>/dev/null | sort | cut -f 2-) || true
-    status='' state='' members=''
+        (SELECT GROUP_CONCAT(node_name) FROM mysql.wsrep_cluster_members) FROM anywhere.writer;
+      SELECT 'zz', @@event_scheduler, IFNULL(GROUP_CONCAT(name, '=', value SEPARATOR ' '), '') FROM anywhere.settings" 2>/dev/null | sort | cut -f 2-) || true
+    status='' state='' members='' scheduler=''
     case $(wc -l <<<"$seen") in
+      5) read -r writer is_member read_only members status own state scheduler imported <<<"${seen//$'\n'/ }" ;;
       4) read -r writer is_member read_only members status own state <<<"${seen//$'\n'/ }" ;;
       3) read -r status own state <<<"${seen//$'\n'/ }" ;;
     esac
@@ -154,12 +160,14 @@ watch() {
       [ "$is_member" = 1 ] || ! sql "UPDATE anywhere.writer SET id = '$own' WHERE id = '$writer'" 2>/dev/null || continue
       role=replica
       [ "$writer" != "$own" ] || role=primary
+      [ -z "$scheduler" ] || apply_settings $role "$imported"
       case $role:$read_only in
         primary:1) sql "SET GLOBAL read_only = OFF" && echo "This server takes the writes." || role=replica ;;
         replica:0) return 0 ;;  # its clients have to connect again
       esac
       publish $role
       keep_labels $role
+      if [[ $role = primary && $scheduler = ON ]] && { [ -n "$has_events" ] || take_events; }; then has_events=yes; record_events; fi
       [ ! /tls/server.pem -nt /tmp/certificate-loaded ] || ! sql "SET wsrep_on = OFF; FLUSH SSL" || touch /tmp/certificate-loaded
     elif [ -n "$status" ] || [ $((SECONDS - inside_at)) -ge 15 ]; then publish starting; fi
     pause "$([ -n "$is_up" ] && echo 1 || echo 0.3)"

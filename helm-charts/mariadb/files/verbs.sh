@@ -3,15 +3,20 @@
 # The verbs of docs/reference/kit.md, and those that package.yaml names.
 set -euo pipefail
 shopt -s inherit_errexit
-own="'mysql', 'sys', 'information_schema', 'performance_schema', 'anywhere'"
+scratch="anywhere check"  # no declared database or user has a space in its name
+own="'mysql', 'sys', 'information_schema', 'performance_schema', 'anywhere', '$scratch'"
 definers="SELECT definer FROM information_schema.views UNION SELECT definer FROM information_schema.routines
   UNION SELECT definer FROM information_schema.triggers UNION SELECT definer FROM information_schema.events"
 batch=(-NB --connect-timeout=3 --skip-reconnect --skip-print-query-on-error --default-character-set=utf8mb4 --max-allowed-packet=1G)
-dump=(--single-transaction --routines --events --hex-blob --skip-no-autocommit --max-allowed-packet=1G)
+# An import may have changed the server's settings that decide how quotes, backslashes and definitions are read.
+batch+=(--init-command="SET explicit_defaults_for_timestamp = ON, sql_mode = 'STRICT_TRANS_TABLES,NO_AUTO_CREATE_USER,NO_ENGINE_SUBSTITUTION'")
+imported_tables="CREATE TABLE IF NOT EXISTS anywhere.events (id CHAR(32) PRIMARY KEY) ENGINE=InnoDB CHARACTER SET ascii;
+CREATE TABLE IF NOT EXISTS anywhere.settings (name VARCHAR(64) PRIMARY KEY, value TEXT NOT NULL) ENGINE=InnoDB CHARACTER SET ascii;"
+login='' login_password=''
 
 stop() { echo "$*" >&2; exit 1; }
 
-# Each runs a client program against the Service, as the binding's user or as the superuser.
+# Each runs a client program against the Service, as the binding's user or as the superuser, in whose place $login can be.
 as_user() {
   local tls=(--skip-ssl) folder
   folder=$(realpath /binding/..data 2>/dev/null || echo /binding)  # one version of a Secret that may change
@@ -24,7 +29,7 @@ as_admin() {
     cut -d. -f2 /auth/authority | base64 -d >/tmp/ca.$$ && mv /tmp/ca.$$ /tmp/ca.crt
     tls=(--ssl-ca=/tmp/ca.crt --ssl-verify-server-cert)
   fi
-  MYSQL_PWD=$(</auth/admin-password) "$1" --no-defaults -h "$HOST" -u admin "${tls[@]}" "${@:2}"
+  MYSQL_PWD=${login_password:-$(</auth/admin-password)} "$1" --no-defaults -h "$HOST" -u "${login:-admin}" "${tls[@]}" "${@:2}"
 }
 sql() { as_admin mariadb "${batch[@]}" "$@"; }
 
@@ -127,15 +132,79 @@ declare_all() {
   sql --binary-mode <<<"$statements"
 }
 
+# row_queries CLIENT CONDITION OPTION...: prints the queries for all rows of the databases that meet the condition.
+row_queries() {
+  "$1" mariadb "${batch[@]}" --connect-timeout=10 --init-command="SET sql_mode = ''" -e "
+    SELECT HEX(table_schema), HEX(table_name), 0, table_type FROM information_schema.tables WHERE $2 AND table_type <> 'VIEW';
+    SELECT HEX(table_schema), HEX(table_name), ordinal_position, data_type, HEX(column_name), IFNULL(character_set_name, ''),
+      IF(extra REGEXP '(VIRTUAL|STORED) GENERATED', IF(generation_expression IN ('ROW START', 'ROW END'), generation_expression, 'yes'), '')
+    FROM information_schema.columns WHERE $2" | perl /settings/verbs.rows.pl queries "${@:3}"
+}
+
+# exact_dump CLIENT CONDITION OPTION...: mariadb-dump writes the definitions, and between them come the rows of one moment.
+# CLIENT is a function like as_user. With --no-data there are no rows.
+exact_dump() {
+  local definitions=("$1" mariadb-dump --single-transaction --no-data --no-tablespaces --skip-no-autocommit) queries=''
+  [ "${3:-}" = --no-data ] || queries=$(row_queries "$@")
+  "${definitions[@]}" --routines --skip-triggers "${@:3}" | sed '/^-- Dump completed/d'
+  if [ -n "$queries" ]; then
+    [ "$queries" = "$(row_queries "$@")" ] || stop "A table was created, changed or dropped while the dump began. Try again."
+    "$1" mariadb "${batch[@]}" --connect-timeout=10 --init-command="SET sql_mode = ''" --quick --binary-mode --show-warnings <<<"$queries" |
+      perl /settings/verbs.rows.pl inserts "${@:3}"
+  fi
+  "${definitions[@]}" --no-create-info --no-create-db --events "${@:3}" | sed '1{/sandbox/d}; /^\/\*!40000 DROP DATABASE IF EXISTS /d'
+}
+
+# Runs SQL in an empty database, as a login that can reach nothing else. Both are deleted afterwards.
+in_scratch() {
+  local password=$SRANDOM-$SRANDOM-$SRANDOM-$SRANDOM-Aa code=0 drop="DROP DATABASE IF EXISTS \`$scratch\`; DROP USER IF EXISTS '$scratch';"
+  sql <<<"$drop CREATE DATABASE \`$scratch\`; CREATE USER '$scratch' IDENTIFIED BY '$password'; GRANT ALL ON \`$scratch\`.* TO '$scratch'"
+  login=$scratch login_password=$password as_admin mariadb "$@" "$scratch" || code=$?
+  sql -e "$drop"
+  return $code
+}
+
+# Prints the settings that an import has left, as NAME and VALUE.
+imported_settings() {
+  [ "$(sql -e "SHOW TABLES FROM anywhere LIKE 'settings'")" ] || return 0
+  sql -e "SELECT name, value FROM anywhere.settings"
+}
+
+# Turns such lines into SQL that stores them. Each server applies them by itself, also after a restart.
+settings_statements() {
+  local name value
+  echo "$imported_tables BEGIN; DELETE FROM anywhere.settings;"
+  while read -r name value; do [ -z "$name" ] || echo "REPLACE INTO anywhere.settings VALUES ('$name', '$value');"; done
+  echo "COMMIT;"
+}
+
+# Passes on those of such lines that this server accepts, and warns of the others.
+accepted_settings() {
+  local name value literal
+  while read -r name value; do
+    literal="'$value'"
+    [[ ! $value =~ ^[0-9]+$ ]] || literal=$value
+    if grep -qE "^(loose_)?(default_)?$name =" /settings/my.cnf; then echo "warning: settings.extra decides $name, which is '$value' at the source." >&2
+    elif [[ $name$value =~ ^[[:alnum:]_,:=/+-]+$ ]] && { [ "$name" = event_scheduler ] || sql -e "SET $name = $literal" 2>/dev/null; }; then
+      echo "$name $value"
+    else echo "warning: MariaDB does not accept the source's $name, '$value'. Choose a value in settings.extra." >&2; fi
+  done
+}
+
 # All databases as of one moment, after the accounts that their views, triggers and routines run as. A restore creates those locked.
 export_all() {
-  local names
+  local names settings
   names=$(sql --raw -e "SELECT schema_name FROM information_schema.schemata WHERE schema_name NOT IN ($own) ORDER BY 1")
   mapfile -t names <<<"$names"
   sql --raw -e "SELECT CONCAT('CREATE USER IF NOT EXISTS ', grantee, ' ACCOUNT LOCK; GRANT ', GROUP_CONCAT(privilege_type), ' ON \`',
       REPLACE(table_schema, '\`', '\`\`'), '\`.* TO ', grantee, ';')
-    FROM information_schema.schema_privileges WHERE REPLACE(grantee, '''', '') IN ($definers) GROUP BY grantee, table_schema"
-  as_admin mariadb-dump "${dump[@]}" --dump-history --add-drop-database --databases -- "${names[@]}"
+    FROM information_schema.schema_privileges WHERE REPLACE(grantee, '''', '') IN ($definers) AND table_schema <> '$scratch'
+    GROUP BY grantee, table_schema"
+  settings=$(imported_settings)
+  exact_dump as_admin "BINARY table_schema NOT IN ($own)" --dump-history --add-drop-database --databases -- "${names[@]}" |
+    LC_ALL=C sed '$d'
+  [ -z "$settings" ] || settings_statements <<<"$settings"
+  echo "-- Dump completed"
 }
 
 # A dump has each row on a line of its own.
@@ -154,7 +223,10 @@ counted() {
 }
 
 # Scheduled events may delete rows as soon as they are restored.
-has_events() { [ "$(sql -e "SELECT @@event_scheduler = 'ON' AND EXISTS (SELECT 1 FROM information_schema.events)")" = 1 ]; }
+has_events() {
+  [[ $(sql -e "SELECT @@event_scheduler") = ON || $(imported_settings) = *event_scheduler* ]] &&
+    [ "$(sql -e "SELECT EXISTS (SELECT 1 FROM information_schema.events)")" = 1 ]
+}
 
 export_counted() {
   local rows
@@ -203,7 +275,11 @@ case ${1:-} in
   import) import_all ;;
   role) tail -n 1 /tmp/state | cut -d' ' -f2 ;;
   synced) grep -q '^HTTP/1.0 200' /tmp/state || stop "$POD_NAME does not have the current data. Wait until it is ready." ;;
-  download) as_user mariadb-dump "${dump[@]}" ;;
+  download) exact_dump as_user "table_schema = DATABASE()" ;;
+  dump) exact_dump "$2" "table_schema = DATABASE()" "${@:3}" ;;
+  scratch) in_scratch "${@:2}" ;;
+  accepted-settings) accepted_settings ;;
+  store-settings) settings_statements | sql ;;
   console) MYSQL_HISTFILE=/dev/null as_user mariadb ;;
   client) as_user "${@:2}" ;;
   sessions) sql -e "SELECT COUNT(*) FROM information_schema.processlist WHERE user = '${2//[^a-z0-9_-]/}$([ "$3" = a ] || echo _b)'" ;;

@@ -1,13 +1,44 @@
 # Rewrites a dump of one MySQL or MariaDB database so that an ordinary user can load it into the current database. Rows stay as they are.
+# With the argument schema it leaves the rows out. What the user must know goes to standard error, as do facts for settings.pl.
 use strict;
 use warnings;
 
 my $name    = qr/`(?:[^`]|``)*`|'[^']*'|"[^"]*"|[\w.%\$-]+/;
 my $comment = qr{(?:/\*!\d+ ?)?};
 my ($database, $is_dump, $is_whole, $in_rows, $in_skipped, $in_code, %told);
+my ($table, $definer, $last_definer, %objects_of);
+my $wants_rows = "@ARGV" ne 'schema';
 
 sub tell_once { print STDERR "$_[0]\n" unless $told{$_[0]}++ }
 sub refuse { print STDERR "blocker: $_[0]\n"; exit 1 }
+
+# Removes a DEFINER, and remembers what ran with its rights. The name of a view follows on the next line.
+sub note_definer {
+    $definer = $1 if s/\bDEFINER\s*=\s*($name\@$name)//i;
+    if (defined $definer && /SQL SECURITY INVOKER.*?(?:\bVIEW\b|$)/i) { undef $definer }
+    elsif (defined $definer && /\b(VIEW|TRIGGER|PROCEDURE|FUNCTION|EVENT|PACKAGE(?: BODY)?)\s+(?:IF NOT EXISTS\s+)?((?:$name)(?:\.(?:$name))?)/i) {
+        push @{ $objects_of{$definer} }, "\L$1\E $2";
+        ($last_definer, $definer) = ($definer, undef);
+    }
+    elsif (defined $last_definer && /^    SQL SECURITY INVOKER$/) { pop @{ $objects_of{$last_definer} }; undef $last_definer }
+    tell_once("events\t1") if m{^/\*!50106 CREATE\b|^CREATE\s+EVENT\b}i;
+}
+
+# MariaDB skips the comments in which MySQL 8 writes its newer clauses.
+sub translate_column {
+    my ($column) = /^  ($name)/ or return;
+    if (m{/\*!80023 INVISIBLE \*/} && /NOT NULL/ && !/ DEFAULT | AUTO_INCREMENT | GENERATED /) {
+        tell_once("warning: The invisible column $table.$column becomes visible, since it has no default. Give it one at the source.");
+    } else { s{/\*!80023 INVISIBLE \*/}{INVISIBLE} }
+    s{/\*!80000 INVISIBLE \*/}{IGNORED};
+    tell_once("warning: A CHECK of $table that is NOT ENFORCED is enforced here. Drop it at the source if rows may break it.") if m{/\*!80016 NOT ENFORCED};
+    tell_once("warning: $table.$column takes any SRID here, and MariaDB computes on a plane, with the longitude first. Test your spatial queries.")
+        if m{/\*!80003 SRID [1-9]};
+    tell_once('warning: JSON columns become text that is checked to be JSON. It is compared and sorted as text, and not normalized. '
+        . 'Write JSON_EXTRACT and JSON_VALUE for -> and ->>.') if /^  (?:$name) json\b/;
+    tell_once("warning: The default of the FLOAT column $table.$column has six digits in a dump. If it has more at the source, set it again with ALTER TABLE.")
+        if /^  (?:$name) float (?:unsigned )?(?:NOT NULL )?DEFAULT '?-?[0.]*(?:\d\.?){6}/;
+}
 
 while (<STDIN>) {
     $in_code = $1 ne ';' if /^DELIMITER\s+(\S+)/i;
@@ -16,12 +47,14 @@ while (<STDIN>) {
     # Galera holds a transaction in memory, so a table must not be loaded as one.
     $in_skipped ||= !$in_rows && !$in_code && /^SET (?:\@OLD_AUTOCOMMIT=\S+ )?(?:\@\@)?autocommit ?=/i;
     if ($in_rows || $in_skipped) {
-        print if $in_rows;
+        print if $in_rows && $wants_rows;
         $in_rows = $in_skipped = 0 if /;\s*$/;
         next;
     }
     $is_dump  ||= /^-- (?:MySQL|MariaDB) dump /;
+    $is_whole = 0 if /^-- (?:MySQL|MariaDB) dump /;
     $is_whole ||= /^-- Dump completed/;
+    tell_once("version\t$1") if /^-- (?:Server version:?\s+|MySQL dump .* Distrib )(\d[\w.-]*)/;
     if (/^USE\s+($name)\s*;\s*$/i) {
         (my $used = $1) =~ tr/`//d;
         refuse("The dump has several databases, $database and $used. Dump one of them.") if defined $database && $database ne $used;
@@ -34,11 +67,19 @@ while (<STDIN>) {
         next;
     }
     s/^ALTER DATABASE $name (?=CHARACTER SET)/ALTER DATABASE /;
-    tell_once("note: Views, triggers, routines and events now run as the service's user, whatever their DEFINER was.")
-        if s/\bDEFINER\s*=\s*$name\@$name//i;
+    note_definer();
+    $table = $1 if /^CREATE TABLE (?:IF NOT EXISTS )?($name)/i;
+    translate_column() if !$in_code && /^  \S/ && defined $table;
+    s/TIME_TRUNCATE_FRACTIONAL,?// if /^${comment}SET sql_mode\b/;
     tell_once("warning: Tables of the engine $1 become InnoDB tables, the only kind that is replicated.")
         if !$in_code && s/^\s*\)\s*ENGINE\s*=\s*\K(MyISAM|Aria|MEMORY|ARCHIVE|CSV)\b(?=.*(?<!\*\/;)$)/InnoDB/i;
     s/ (?:ROW_FORMAT=(?:FIXED|PAGE)|PAGE_CHECKSUM=\d|TRANSACTIONAL=\d)//g if /^\) ENGINE=/;
     print;
 }
 refuse('The dump is incomplete: it lacks its last line, "Dump completed".') if $is_dump && !$is_whole;
+for my $account (sort grep { @{ $objects_of{$_} } } keys %objects_of) {
+    my @objects = @{ $objects_of{$account} };
+    my $listed  = join(', ', splice @objects, 0, 12) . (@objects ? ' and ' . @objects . ' more' : '');
+    tell_once("warning: What ran as $account runs as the service's user, who has all rights in the database. If that account had fewer, "
+        . "create these again as admin, with a DEFINER that has those rights, before you add users: $listed.");
+}
