@@ -53,7 +53,7 @@ EXTREMES = {
     "TEXT CHARACTER SET utf16": ["'é😀'", "''"],
     "BINARY(4)": ["x'00'", "'NULL'"],
     "VARBINARY(256)": ["''", EVERY_BYTE],
-    "LONGBLOB": ["''", "REPEAT(x'FF', 3000000)"],  # in hexadecimal, more than the sources' max_allowed_packet
+    "LONGBLOB": ["''", "REPEAT(x'5C00FF095C5C0A', 430000)"],  # in hexadecimal, more than the sources' max_allowed_packet
     "ENUM('2', '1', '', 'it''s')": ["1", "2", "3", "4", "'none of them'"],
     "SET('2', '1', 'a b')": ["0", "1", "7"],
     "JSON": ["'null'", """'{"a": [1e308, 18446744073709551615, "it''s \\\\n é"]}'"""],
@@ -73,6 +73,7 @@ CREATE TRIGGER counted AFTER INSERT ON stock FOR EACH ROW INSERT INTO ticks (nam
 CREATE DEFINER = clerk VIEW amounts AS SELECT amount FROM stock;
 CREATE DEFINER = clerk PROCEDURE clear() DELETE FROM stock;
 CREATE DEFINER = clerk PROCEDURE harmless() SQL SECURITY INVOKER DELETE FROM stock;
+CREATE FUNCTION label() RETURNS TEXT CHARSET utf8mb4 DETERMINISTIC RETURN 'trigger';
 CREATE EVENT hourly ON SCHEDULE EVERY 1 HOUR STARTS NOW() + INTERVAL 1 HOUR DO DELETE FROM ticks;
 SET sql_generate_invisible_primary_key = ON; CREATE TABLE pairs (a INT, b INT); INSERT INTO pairs VALUES (1, 2);
 """  # noqa: E501
@@ -82,6 +83,7 @@ QUESTIONS = (
     "UPDATE stock SET at = '2020-01-01 00:00:00.7'; SELECT at FROM stock",
     "UPDATE stock SET at = '0000-00-00'",
     "SELECT id, amount FROM stock GROUP BY id",
+    "SELECT COUNT(*) FROM ticks WHERE name = label()",
     "SELECT 'a' = 'a ', 'a' = 'Á'",
 )
 
@@ -187,6 +189,14 @@ def test_every_type_is_exact_after_an_import_a_restore_and_a_download(
     assert stored(target, types) == expected
 
 
+def test_bytes_and_nulls_are_dumped_in_any_position(service: Service) -> None:
+    login, query = service.login(), "SELECT HEX(a), HEX(b), c, HEX(d) FROM bytes ORDER BY 1"
+    login.sql("""CREATE TABLE bytes (a BLOB, b BLOB, c TEXT, d BLOB);
+        INSERT INTO bytes VALUES ('x', 'x', 'x', 'x'), (NULL, '', NULL, ''), ('', NULL, '', NULL)""")
+    service.verb("import", service.verb("export"))
+    assert login.sql(query) == ["NULL\t\tNULL\t", "\tNULL\t\tNULL", "78\t78\tx\t78"]
+
+
 def test_the_comparison_notices_a_copier_that_rounds(service: Service, mysqld: Login) -> None:
     source = new_source(mysqld, "CREATE TABLE places (price FLOAT); INSERT INTO places VALUES (12345.67)")
     copier = service.folder / f"{service.writer}/settings/verbs.rows.pl"
@@ -232,9 +242,7 @@ def test_a_service_answers_like_the_mysql_that_it_came_from(
     assert "ERROR" not in update_after_another(service)
     assert service.login().sql("SELECT amount, @@event_scheduler FROM stock") == ["12\tON"]
     (of_clerk,) = {line for line in printed.splitlines() if "What ran as `clerk`" in line}
-    assert of_clerk.endswith(": procedure `clear`, view `amounts`.") or of_clerk.endswith(
-        ": view `amounts`, procedure `clear`."
-    )
+    assert sorted(of_clerk.rstrip(".").split(": ")[-1].split(", ")) == ["procedure `clear`", "view `amounts`"]
     assert "ONLY_FULL_GROUP_BY is left out" in printed and "defined otherwise" not in printed
 
     service.importing("discard", source)
@@ -251,9 +259,17 @@ def test_a_schema_that_does_not_load_is_refused_before_anything_changes(
     assert "functional indexes" in service.importing("check", source, code=1)
     file.write_text("CREATE TABLE people (name CHAR(9), KEY ((LOWER(name))));\n")
     assert "functional indexes" in service.importing("file", file, code=1)
+    assert "DROP command denied" in service.run("verbs.sh", "scratch", text="DROP TABLE app.kept").stderr
     assert service.login().sql("SELECT COUNT(*) FROM kept") == ["0"]
     left = "SHOW DATABASES LIKE '% check'; SELECT user FROM mysql.user WHERE user LIKE '% check'"
     assert service.login("admin").sql(left) == []
+
+
+def test_a_file_may_name_the_database_of_the_service(service: Service, tmp_path: Path) -> None:
+    file = tmp_path / "app.sql"
+    file.write_text("CREATE TABLE t (id INT);\nINSERT INTO t VALUES (7);\nCREATE VIEW v AS SELECT id FROM app.t;\n")
+    assert "only the import itself shows" in service.importing("file", file)
+    assert service.login().sql("SELECT * FROM v") == ["7"]
 
 
 def test_settings_and_events_outlast_a_restore_a_restart_and_a_failover(own_service: Service, mysqld: Login) -> None:

@@ -5,11 +5,10 @@ use strict;
 # Of mariadb-dump's options, which may follow, it heeds --dump-history and --databases.
 use warnings;
 
-my $statement_bytes = 1_000_000;
+my ($statement_bytes, $piece_bytes) = (1_000_000, 65_536);
 my %unescaped = (0 => "\0", t => "\t", n => "\n", '\\' => '\\');
 
 sub quoted_name { '`' . pack('H*', $_[0]) =~ s/`/``/gr . '`' }
-sub hexadecimal { "x'" . unpack('H*', $_[0] =~ s/\\([0tn\\])/$unescaped{$1}/gr) . "'" }
 sub quoted_text { "CONCAT('''', REPLACE($_[0], '''', ''''''), '''')" }
 
 # Returns what to select, so that the client prints a literal. It escapes backslashes, tabs and line ends as SQL does.
@@ -70,6 +69,31 @@ sub queries {
     }
 }
 
+# Prints the values of the row in $_. It takes them in pieces, since copies of a large one would fill the memory.
+sub print_values {
+    my $start = 0;
+    while (1) {
+        my $mark = index $_, "\tx\t", $start;
+        my $end  = $mark < 0 ? length : $mark;
+        for (my $at = $start || 1; $at < $end; $at += $piece_bytes) {
+            print substr($_, $at, $end - $at < $piece_bytes ? $end - $at : $piece_bytes) =~ tr/\t/,/r =~ s/\r/\\r/gr;
+        }
+        return if $mark < 0;
+        my $is_null = substr $_, $mark + 3, 1;
+        $start = index $_, "\t", $mark + 5;
+        $start = length if $start < 0;
+        print $mark ? ',' : '', $is_null ? 'NULL' : "x'";
+        next if $is_null;
+        for (my $at = $mark + 5; $at < $start;) {
+            my $piece = substr $_, $at, $start - $at < $piece_bytes ? $start - $at : $piece_bytes;
+            chop $piece if substr($piece, -1) eq '\\' && $piece =~ s/\\.//gr =~ /\\\z/;  # half of an escape
+            $at += length $piece;
+            print unpack 'H*', $piece =~ s/\\(.)/$unescaped{$1}/gr;
+        }
+        print "'";
+    }
+}
+
 sub inserts {
     my ($names_databases) = @_;
     my ($insert, $bytes) = ('', 0);
@@ -80,17 +104,14 @@ sub inserts {
     while (<STDIN>) {
         chop;
         if (ord == 9 || $_ eq '') {
-            s/\tx\t([01])\t([^\t]*)/$1 ? "\tNULL" : "\t" . hexadecimal($2)/ge;
-            substr $_, 0, 1, '';
-            tr/\t/,/;
-            s/\r/\\r/g;
             if ($bytes && $bytes + length > $statement_bytes) { print ";\n"; $bytes = 0 }
-            print $bytes ? ",\n(" : "$insert\n(", $_, ')';
+            print $bytes ? ",\n(" : "$insert\n(";
+            print_values() if length;
+            print ')';
             $bytes += 3 + length;
             next;
         }
-        next if /^Note /;
-        # Anything else is a warning, such as that of a value which the server has replaced with NULL.
+        next if /^(?:Note|Warning) \(Code (?!1301)/;  # 1301: the server has answered NULL for a value that is too long
         my ($kind, $hex) = /^(insert|use|sql)\t([0-9a-f]+)$/i or die "A value cannot be dumped exactly. " . substr($_, 0, 200) . "\n";
         print ";\n" if $bytes;
         $bytes = 0;

@@ -10,7 +10,7 @@ definers="SELECT definer FROM information_schema.views UNION SELECT definer FROM
 batch=(-NB --connect-timeout=3 --skip-reconnect --skip-print-query-on-error --default-character-set=utf8mb4 --max-allowed-packet=1G)
 # An import may have changed the server's settings that decide how quotes, backslashes and definitions are read.
 batch+=(--init-command="SET explicit_defaults_for_timestamp = ON, sql_mode = 'STRICT_TRANS_TABLES,NO_AUTO_CREATE_USER,NO_ENGINE_SUBSTITUTION'")
-imported_tables="CREATE TABLE IF NOT EXISTS anywhere.events (id CHAR(32) PRIMARY KEY) ENGINE=InnoDB CHARACTER SET ascii;
+imported_tables="CREATE TABLE IF NOT EXISTS anywhere.events (id BINARY(32) PRIMARY KEY) ENGINE=InnoDB;
 CREATE TABLE IF NOT EXISTS anywhere.settings (name VARCHAR(64) PRIMARY KEY, value TEXT NOT NULL) ENGINE=InnoDB CHARACTER SET ascii;"
 login='' login_password=''
 
@@ -137,7 +137,8 @@ row_queries() {
   "$1" mariadb "${batch[@]}" --connect-timeout=10 --init-command="SET sql_mode = ''" -e "
     SELECT HEX(table_schema), HEX(table_name), 0, table_type FROM information_schema.tables WHERE $2 AND table_type <> 'VIEW';
     SELECT HEX(table_schema), HEX(table_name), ordinal_position, data_type, HEX(column_name), IFNULL(character_set_name, ''),
-      IF(extra REGEXP '(VIRTUAL|STORED) GENERATED', IF(generation_expression IN ('ROW START', 'ROW END'), generation_expression, 'yes'), '')
+      IF(extra REGEXP 'VIRTUAL|STORED|PERSISTENT',
+        COALESCE(/*M!100304 IF(generation_expression IN ('ROW START', 'ROW END'), generation_expression, NULL), */ 'yes'), '')
     FROM information_schema.columns WHERE $2" | perl /settings/verbs.rows.pl queries "${@:3}"
 }
 
@@ -201,10 +202,8 @@ export_all() {
     FROM information_schema.schema_privileges WHERE REPLACE(grantee, '''', '') IN ($definers) AND table_schema <> '$scratch'
     GROUP BY grantee, table_schema"
   settings=$(imported_settings)
-  exact_dump as_admin "BINARY table_schema NOT IN ($own)" --dump-history --add-drop-database --databases -- "${names[@]}" |
-    LC_ALL=C sed '$d'
   [ -z "$settings" ] || settings_statements <<<"$settings"
-  echo "-- Dump completed"
+  exact_dump as_admin "BINARY table_schema NOT IN ($own)" --dump-history --add-drop-database --databases -- "${names[@]}"
 }
 
 # A dump has each row on a line of its own.

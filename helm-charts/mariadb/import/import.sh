@@ -8,7 +8,7 @@ here=$(dirname "$0") work=$(mktemp -d) database=$(</binding/database)
 trap '[ $? = 0 ] || exit 1' EXIT  # after any other code the verb would run again
 batch=(-NB --raw --binary-mode --local-infile=0 --connect-timeout=10 --skip-reconnect --skip-print-query-on-error --default-character-set=utf8mb4 --max-allowed-packet=1G)
 batch+=(--init-command="SET sql_mode = ''")
-# A character set without a collation gets the one that older servers mean by it. Newer ones name it in their dumps.
+# A character set without a collation gets the one that older servers mean by it, until portable.pl has seen the version.
 loading=(--init-command="SET character_set_collations = '', explicit_defaults_for_timestamp = ON, sql_mode = 'STRICT_TRANS_TABLES,NO_ENGINE_SUBSTITUTION'")
 tables="information_schema.tables WHERE table_schema = DATABASE() AND table_type <> 'VIEW'"
 

@@ -47,14 +47,19 @@ while (<STDIN>) {
     # Galera holds a transaction in memory, so a table must not be loaded as one.
     $in_skipped ||= !$in_rows && !$in_code && /^SET (?:\@OLD_AUTOCOMMIT=\S+ )?(?:\@\@)?autocommit ?=/i;
     if ($in_rows || $in_skipped) {
-        print if $in_rows && $wants_rows;
+        print $wants_rows ? $_ : "\n" if $in_rows;  # an error names the same line either way
         $in_rows = $in_skipped = 0 if /;\s*$/;
         next;
     }
     $is_dump  ||= /^-- (?:MySQL|MariaDB) dump /;
     $is_whole = 0 if /^-- (?:MySQL|MariaDB) dump /;
     $is_whole ||= /^-- Dump completed/;
-    tell_once("version\t$1") if /^-- (?:Server version:?\s+|MySQL dump .* Distrib )(\d[\w.-]*)/;
+    if (my ($version) = /^-- (?:Server version:?\s+|MySQL dump .* Distrib )(\d[\w.-]*)/) {
+        tell_once("version\t$version");
+        my $is_mysql_8 = $version !~ /MariaDB|^[1-7]\./i;
+        print "SET character_set_collations = '", $is_mysql_8 ? 'utf8mb4=utf8mb4_0900_ai_ci' : '', "';\n";
+        next;
+    }
     if (/^USE\s+($name)\s*;\s*$/i) {
         (my $used = $1) =~ tr/`//d;
         refuse("The dump has several databases, $database and $used. Dump one of them.") if defined $database && $database ne $used;
@@ -81,5 +86,5 @@ for my $account (sort grep { @{ $objects_of{$_} } } keys %objects_of) {
     my @objects = @{ $objects_of{$account} };
     my $listed  = join(', ', splice @objects, 0, 12) . (@objects ? ' and ' . @objects . ' more' : '');
     tell_once("warning: What ran as $account runs as the service's user, who has all rights in the database. If that account had fewer, "
-        . "create these again as admin, with a DEFINER that has those rights, before you add users: $listed.");
+        . "create these again as admin, with a DEFINER that has those rights, before other users reach them: $listed.");
 }

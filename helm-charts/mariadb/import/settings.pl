@@ -35,6 +35,7 @@ elsif ($source{events}) { warning 'The events are imported, but do not run. To r
 
 if ($is_mysql && defined $carried{sql_mode}) {
     my %modes = map { $_ => 1 } split /,/, $carried{sql_mode};
+    $modes{NO_AUTO_CREATE_USER} = 1 if $release >= 800;  # its GRANT never creates a user
     $modes{TIME_ROUND_FRACTIONAL} = 1 unless delete $modes{TIME_TRUNCATE_FRACTIONAL};
     warning "ONLY_FULL_GROUP_BY is left out of sql_mode: MariaDB's would refuse a column that depends on the grouped key, which MySQL accepts.",
         'Queries that MySQL refuses for their grouping run here. To refuse both kinds, set sql_mode in settings.extra.'
