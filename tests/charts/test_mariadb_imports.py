@@ -4,6 +4,7 @@ import math
 import struct
 import time
 from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
 
@@ -34,7 +35,15 @@ EXTREMES = {
     "BIGINT": ["-9223372036854775808", "9223372036854775807"],
     "BIGINT UNSIGNED": ["18446744073709551615"],
     "DECIMAL(65,30)": [f"-{'9' * 35}.{'9' * 30}", f"0.{'0' * 29}1"],
-    "FLOAT": ["12345.67", "-122.419416", "3.4028234663852886e38", "1.1754943508222875e-38", "1.4e-45", "16777215", *FLOATS],
+    "FLOAT": [
+        "12345.67",
+        "-122.419416",
+        "3.4028234663852886e38",
+        "1.1754943508222875e-38",
+        "1.4e-45",
+        "16777215",
+        *FLOATS,
+    ],
     "FLOAT(12,4)": ["12345.67", "-0.0001", "9999999.1234"],
     "DOUBLE": ["1.7976931348623157e308", "-2.2250738585072014e-308", "5e-324", "0.1e0 + 0.2e0", "-0e0", *DOUBLES],
     "DOUBLE(30,10)": ["0.1", "12345678901234567.891"],
@@ -53,7 +62,10 @@ EXTREMES = {
     "TEXT CHARACTER SET utf16": ["'é😀'", "''"],
     "BINARY(4)": ["x'00'", "'NULL'"],
     "VARBINARY(256)": ["''", EVERY_BYTE],
-    "LONGBLOB": ["''", "REPEAT(x'5C00FF095C5C0A', 430000)"],  # in hexadecimal, more than the sources' max_allowed_packet
+    "LONGBLOB": [
+        "''",
+        "REPEAT(x'5C00FF095C5C0A', 430000)",
+    ],  # in hexadecimal, more than the sources' max_allowed_packet
     "ENUM('2', '1', '', 'it''s')": ["1", "2", "3", "4", "'none of them'"],
     "SET('2', '1', 'a b')": ["0", "1", "7"],
     "JSON": ["'null'", """'{"a": [1e308, 18446744073709551615, "it''s \\\\n é"]}'"""],
@@ -146,7 +158,9 @@ def stored(login: Login, types: dict[str, list[str]]) -> list[tuple[str, ...]]:
     for number, kind in enumerate(types):
         read = f"CAST(c{number} AS DOUBLE)" if kind.startswith(("FLOAT", "DOUBLE")) else f"SHA2(c{number}, 256)"
         read = f"c{number} + 0" if kind.startswith(("ENUM", "SET", "BIT")) else read
-        query = f"SET time_zone = '+00:00'; SELECT id, {read} FROM `ex'tre``mes` WHERE NOT c{number} <=> NULL ORDER BY id"
+        query = (
+            f"SET time_zone = '+00:00'; SELECT id, {read} FROM `ex'tre``mes` WHERE NOT c{number} <=> NULL ORDER BY id"
+        )
         for row, text in map(str.split, login.sql(query)):
             values.append((kind, row, (float(text) + 0).hex() if "DOUBLE)" in read else text))
     return values
@@ -270,6 +284,35 @@ def test_a_file_may_name_the_database_of_the_service(service: Service, tmp_path:
     file.write_text("CREATE TABLE t (id INT);\nINSERT INTO t VALUES (7);\nCREATE VIEW v AS SELECT id FROM app.t;\n")
     assert "only the import itself shows" in service.importing("file", file)
     assert service.login().sql("SELECT * FROM v") == ["7"]
+
+
+def test_settings_extra_takes_precedence(files: dict[str, str], mysqld: Login) -> None:
+    source = new_source(mysqld, "CREATE TABLE t (id INT); SET GLOBAL time_zone = '+05:30'")
+    settings = files["my.cnf"].replace("[mariadb-backup]", 'default_time_zone = "+02:00"\n[mariadb-backup]')
+    with running_service({**files, "my.cnf": settings}) as service:
+        query = "SELECT @@character_set_collations, @@sql_mode, @@event_scheduler"
+        defaults = service.login().sql(query)
+        assert "settings.extra decides time_zone" in service.importing("finish", source)
+        assert service.login().sql("SELECT @@time_zone, @@innodb_snapshot_isolation") == ["+02:00\t0"]
+        service.verb("probe")
+        service.verb("store-settings", "time_zone +05:30\n")
+        wait_until(lambda: service.login().sql(query) == defaults, "the defaults are back", 20)
+        assert service.login().sql("SELECT @@time_zone") == ["+02:00"]
+
+
+def test_a_backup_is_of_one_moment(service: Service) -> None:
+    login = service.login()
+    login.sql("CREATE TABLE a_first (id SERIAL); CREATE TABLE z_last (id SERIAL)")
+    login.sql("CREATE TABLE between_them AS SELECT seq FROM seq_1_to_200000")
+    writes = "BEGIN; INSERT INTO a_first VALUES (); INSERT INTO z_last VALUES (); COMMIT; DO SLEEP(0.01);" * 600
+    with ThreadPoolExecutor() as pool:
+        writing = pool.submit(login.sql, writes)
+        wait_until(lambda: login.sql("SELECT id FROM z_last"), "the writes begin")
+        backup = service.verb("export")
+        writing.result()
+    service.verb("import", backup)
+    first, last = login.sql("SELECT COUNT(*) FROM a_first; SELECT COUNT(*) FROM z_last")
+    assert first == last != "0"
 
 
 def test_settings_and_events_outlast_a_restore_a_restart_and_a_failover(own_service: Service, mysqld: Login) -> None:

@@ -107,6 +107,36 @@ def test_a_dump_that_is_cut_short_or_has_several_databases_is_refused(given: str
     assert answer.stderr.startswith("blocker: ") and words in answer.stderr
 
 
+@pytest.mark.parametrize(
+    ("column", "words"),
+    [
+        ("`a` int NOT NULL /*!80023 INVISIBLE */", "invisible column `t`.`a` becomes visible"),
+        ("CONSTRAINT `c` CHECK ((`a` > 0)) /*!80016 NOT ENFORCED */", "is enforced here"),
+        ("`a` point NOT NULL /*!80003 SRID 4326 */", "takes any SRID"),
+        ("`a` json DEFAULT NULL", "JSON columns become text"),
+        ("`a` float NOT NULL DEFAULT '12345.7'", "has six digits"),
+    ],
+)
+def test_a_definition_that_will_behave_otherwise_is_named(column: str, words: str) -> None:
+    assert words in portable(f"CREATE TABLE `t` (\n  {column}\n);\n").stderr
+    assert portable("CREATE TABLE `t` (\n  `a` float DEFAULT '1.5'\n);\n").stderr == ""
+
+
+@pytest.mark.parametrize(
+    ("variables", "setting", "words"),
+    [
+        ({"time_zone": "SYSTEM", "system_time_zone": "CET", "utc_offset": "+01:00"}, "time_zone\t+01:00", "daylight"),
+        ({"event_scheduler": "OFF", "events": "1"}, "innodb_snapshot_isolation\tOFF", "do not run"),
+        ({"lower_case_table_names": "1"}, "character_set_collations\t\n", "case of table names"),
+        ({"sql_mode": "ONLY_FULL_GROUP_BY,TIME_TRUNCATE_FRACTIONAL"}, "sql_mode\t\n", "is left out"),
+    ],
+)
+def test_a_setting_that_cannot_be_carried_is_named(variables: dict[str, str], setting: str, words: str) -> None:
+    lines = "".join(f"{name}\t{value}\n" for name, value in {"version": "5.7.44", "sql_mode": "", **variables}.items())
+    answer = run("perl", str(CHART / "import/settings.pl"), text=lines)
+    assert setting in answer.stdout and words in answer.stderr
+
+
 def test_the_count_has_the_rows_of_a_whole_export_and_not_the_statements_of_its_triggers() -> None:
     export = f"{ROWS}DELIMITER ;;\nINSERT INTO log VALUES\n(1);\nDELIMITER ;\n{ROWS}"
     count = ("bash", str(CHART / "files/verbs.sh"), "count")

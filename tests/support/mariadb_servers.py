@@ -1,6 +1,7 @@
 """The MariaDB chart's servers and scripts as processes on loopback, and a MySQL or MariaDB to import from.
 
-They need the programs of MariaDB 11.8, Galera, socat and MySQL 8 or later on PATH. $ANYWHERE_TEST_GALERA may name Galera's library.
+They need the programs of MariaDB 11.8, Galera, socat and MySQL 8 or later on PATH.
+$ANYWHERE_TEST_GALERA may name Galera's library.
 """
 
 from __future__ import annotations
@@ -120,7 +121,13 @@ class Service:
         api = f"""api() {{ echo "HTTP/1.0 200 \\"podIP\\": \\"{self.network}${{2##*-}}\\""; }}\nlabel() {{"""
         script = texts["settings/server.sh"].replace("label() {", api)
         texts["settings/server.sh"] = script.replace("LISTEN:4569,", f"LISTEN:4569,bind={address},")
-        local = "\n".join([f"[sst]\nsockopt = ,bind={address}\n[mariadbd]", f"bind_address = {address}", *(option[2:] for option in AS_ROOT)])
+        local = "\n".join(
+            [
+                f"[sst]\nsockopt = ,bind={address}\n[mariadbd]",
+                f"bind_address = {address}",
+                *(option[2:] for option in AS_ROOT),
+            ]
+        )
         settings = texts["settings/my.cnf"].replace("[mariadbd]", local)
         settings = settings.replace("pc.recovery=", f"gmcast.listen_addr=tcp://{address}:4567;pc.recovery=")
         texts["settings/my.cnf"] = settings.replace("/usr/lib/galera/libgalera_smm.so", GALERA)

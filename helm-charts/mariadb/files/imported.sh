@@ -1,24 +1,31 @@
 # shellcheck shell=bash disable=SC2016  # backticks quote names in SQL
 # Gives one server the settings that an import has put into the table anywhere.settings. server.sh provides sql.
-applied='' applied_names=()
+applied=''
+declare -A former=()  # the values from before; DEFAULT is not always what the server has started with
 
 # apply_settings ROLE "NAME=VALUE ...": those of settings.extra take precedence. Events run only on the writer.
 apply_settings() {
-  local name setting settings value statements='' names=()
+  local name setting settings value statements=''
+  local -A wanted=()
   [ "$*" != "$applied" ] || return 0
   read -ra settings <<<"$2"
   for setting in "${settings[@]}"; do
-    name=${setting%%=*} value=${setting#*=}
+    name=${setting%%=*}
     ! grep -qE "^(loose_)?(default_)?$name =" /tmp/my.cnf || continue
     [[ $name != event_scheduler || $1 = primary ]] || continue
-    [[ $value =~ ^[0-9]+$ ]] || value="'$value'"
-    names+=("$name") statements+="SET GLOBAL $name = $value;"
+    if [ -z "${former[$name]+known}" ]; then
+      value=$(sql "SELECT @@GLOBAL.$name") || return 0
+      former[$name]=$value
+    fi
+    wanted[$name]=${setting#*=}
   done
-  for name in "${applied_names[@]}"; do
-    [[ " ${names[*]} " = *" $name "* ]] || statements+="SET GLOBAL $name = DEFAULT;"
+  for name in "${!former[@]}"; do
+    value=${wanted[$name]-${former[$name]}}
+    [[ $value =~ ^[0-9]+$ ]] || value="'$value'"
+    statements+="SET GLOBAL $name = $value;"
   done
   [ -z "$statements" ] || sql "$statements" || return 0
-  applied=$* applied_names=("${names[@]}")
+  applied=$*
 }
 
 # Galera disables an event on all servers but the one that has created it, and forgets there whether it was enabled.

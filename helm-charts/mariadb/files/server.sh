@@ -138,7 +138,7 @@ keep_labels() {
 watch() {
   local seen status state own writer is_member read_only members role recorded='' inside_at=$SECONDS labelled='' labelled_at=0
   local imported scheduler has_events=''
-  applied='' applied_names=()
+  applied=''
   touch /tmp/certificate-loaded
   while kill -0 "$server" 2>/dev/null; do
     seen=$(sql "SHOW STATUS WHERE variable_name IN ('wsrep_cluster_status', 'wsrep_gcomm_uuid', 'wsrep_local_state');

@@ -37,7 +37,7 @@ ATTEMPTS = (
 def shop(release: Callable[[str, str], Release]) -> Release:
     made = release("shop", "mariadb")
     made.bring_up(VALUES)
-    sql(made, "CREATE TABLE orders (id INT PRIMARY KEY); INSERT INTO orders VALUES (1), (2)")
+    sql(made, "CREATE TABLE orders (id INT PRIMARY KEY, price FLOAT); INSERT INTO orders VALUES (1, 12345.67), (2, 0)")
     sql(made, "CREATE VIEW total AS SELECT COUNT(*) FROM orders")
     return made
 
@@ -64,7 +64,7 @@ def test_an_export_counts_its_rows_and_an_import_fails_when_fewer_arrive(shop: R
     losing = f"(cat /tmp/dump; echo 'DELETE FROM app.orders LIMIT 1;') | {VERBS} import 2>&1; echo $?"
     assert shell(shop, losing) == "Only 1 of the backup's 2 rows have arrived.\n1\n"
     shell(shop, f"{VERBS} import </tmp/dump")
-    assert sql(shop, "SELECT * FROM total") == "2\n"
+    assert sql(shop, "SELECT * FROM total; SELECT ROUND(MAX(price), 2) FROM orders") == "2\n12345.67\n"
 
 
 def test_a_view_works_after_the_login_that_created_it_is_closed(shop: Release) -> None:
@@ -77,6 +77,7 @@ def test_a_view_works_after_the_login_that_created_it_is_closed(shop: Release) -
 
 
 def test_one_server_grows_to_three_of_which_an_emptied_first_one_only_joins(shop: Release) -> None:
+    shell(shop, f"echo 'time_zone +05:30' | {VERBS} store-settings")
     VALUES.update(replicas=3)
     shop.bring_up(VALUES)
     assert sorted(shop.told("server").values()) == ["primary", "replica", "replica"]
@@ -84,6 +85,8 @@ def test_one_server_grows_to_three_of_which_an_emptied_first_one_only_joins(shop
     shop.kill_all()
     assert "Decision: start" not in shop.log(0, "mariadb")
     assert shell(shop, "mariadb -S /tmp/mariadb.sock -u root -Ne 'SELECT * FROM app.total'") == "2\n"
+    zone = ("mariadb", "-S", "/tmp/mariadb.sock", "-u", "root", "-Ne", "SELECT @@time_zone")
+    assert {shop.execute(pod.metadata.name, *zone, container="mariadb") for pod in shop.pods()} == {"+05:30\n"}
     assert_runs_with_assigned_ids(shop)
 
 
