@@ -1,6 +1,6 @@
 """The MariaDB chart's servers and scripts as processes on loopback, and a MySQL or MariaDB to import from.
 
-They need the programs of MariaDB 11.8, Galera, socat and MySQL 8 or later on PATH.
+They need the programs of MariaDB 11.8, Galera, socat and MySQL 8 on PATH.
 $ANYWHERE_TEST_GALERA may name Galera's library.
 """
 
@@ -27,11 +27,17 @@ CHART = Path(__file__).resolve().parents[2] / "helm-charts/mariadb"
 GALERA = os.environ.get("ANYWHERE_TEST_GALERA", "/usr/lib/galera/libgalera_smm.so")
 PASSWORD = "Secret-of-the-test"
 AS_ROOT = ["--user=root"] if os.geteuid() == 0 else []
-needs_servers = pytest.mark.skipif(
-    not all(map(shutil.which, ("mariadbd", "mysqld", "mysqldump", "socat", "perl"))) or not Path(GALERA).exists(),
-    reason="MariaDB, Galera and MySQL are not installed.",
-)
 _POD_FOLDERS = re.compile(r"(?<![\w/.$}])/(settings|binding|auth|data|tmp|tls)\b")
+
+
+def _has_servers() -> bool:
+    if not all(map(shutil.which, ("mariadbd", "mysqld", "mysqldump", "socat", "perl"))) or not Path(GALERA).exists():
+        return False
+    mariadb, mysql = (subprocess.check_output([program, "--version"], text=True) for program in ("mariadbd", "mysqld"))
+    return "Ver 11.8." in mariadb and "Ver 8." in mysql
+
+
+needs_servers = pytest.mark.skipif(not _has_servers(), reason="MariaDB 11.8, Galera and MySQL 8 are not installed.")
 
 
 def wait_until(is_true: Callable[[], object], what: str, seconds: int = 120) -> None:
