@@ -1,8 +1,8 @@
 # Dumps rows exactly, which mariadb-dump does not: it rounds FLOAT to six digits, and converts all text to Unicode.
 #   queries  reads the tables and columns that verbs.sh lists, and prints the queries for their rows.
 #   inserts  reads the client's answers to those queries, and prints them as SQL with a line for each row.
-use strict;
 # Of mariadb-dump's options, which may follow, it heeds --dump-history and --databases.
+use strict;
 use warnings;
 
 my ($statement_bytes, $piece_bytes) = (1_000_000, 65_536);
@@ -58,7 +58,7 @@ sub queries {
     }
     print "SET sql_mode = '', time_zone = '+00:00', sql_select_limit = 18446744073709551615, sql_big_selects = 1, net_write_timeout = 86400",
         " /*M! , max_statement_time = 0 */ /*!50708 , max_execution_time = 0 */;\n",
-        "SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ; START TRANSACTION WITH CONSISTENT SNAPSHOT; SAVEPOINT unlocked;\n";
+        "SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ; START TRANSACTION WITH CONSISTENT SNAPSHOT; SAVEPOINT unlocked; SELECT 'begun';\n";
     for my $database (sort keys %kinds) {
         my $use = 'USE ' . quoted_name($database) . ';';
         printf "%s\nSELECT 'use', '%s';\n", $use, unpack 'H*', $use;

@@ -142,18 +142,27 @@ row_queries() {
     FROM information_schema.columns WHERE $2" | perl /settings/verbs.rows.pl queries "${@:3}"
 }
 
+# Prints a checksum of definitions, without what changes as rows are written.
+definitions_checksum() { LC_ALL=C sed -E '/^(-- Dump completed|(DO|SELECT) SETVAL\()/d; /^\) ENGINE=/s/ AUTO_INCREMENT=[0-9]+//' | sha256sum; }
+
 # exact_dump CLIENT CONDITION OPTION...: mariadb-dump writes the definitions, and between them come the rows of one moment.
+# All definitions are read before that moment, and must be the same after it. A variable holds no zero bytes, hence base64.
 # CLIENT is a function like as_user. With --no-data there are no rows.
 exact_dump() {
-  local definitions=("$1" mariadb-dump --single-transaction --no-data --no-tablespaces --skip-no-autocommit) queries=''
-  [ "${3:-}" = --no-data ] || queries=$(row_queries "$@")
-  "${definitions[@]}" --routines --skip-triggers "${@:3}" | sed '/^-- Dump completed/d'
-  if [ -n "$queries" ]; then
-    [ "$queries" = "$(row_queries "$@")" ] || stop "A table was created, changed or dropped while the dump began. Try again."
-    "$1" mariadb "${batch[@]}" --connect-timeout=10 --init-command="SET sql_mode = ''" --quick --binary-mode --show-warnings <<<"$queries" |
+  local definitions=("$1" mariadb-dump --single-transaction --no-data --no-tablespaces --skip-no-autocommit) schema triggers queries line checksum
+  schema=$("${definitions[@]}" --routines --skip-triggers "${@:3}" | base64)
+  triggers=$("${definitions[@]}" --no-create-info --no-create-db --events "${@:3}" | base64)
+  base64 -d <<<"$schema" | sed '/^-- Dump completed/d'
+  if [ "${3:-}" != --no-data ]; then
+    queries=$(row_queries "$@")
+    "$1" mariadb "${batch[@]}" --connect-timeout=10 --init-command="SET sql_mode = ''" --quick --unbuffered --binary-mode --show-warnings <<<"$queries" | {
+      until [ "${line:-}" = begun ]; do read -r line || exit; done
+      checksum=$("${definitions[@]}" --routines --skip-triggers "${@:3}" | definitions_checksum)
+      [ "$checksum" = "$(base64 -d <<<"$schema" | definitions_checksum)" ] || stop "The schema changed while the dump began. Try again."
       perl /settings/verbs.rows.pl inserts "${@:3}"
+    }
   fi
-  "${definitions[@]}" --no-create-info --no-create-db --events "${@:3}" | sed '1{/sandbox/d}; /^\/\*!40000 DROP DATABASE IF EXISTS /d'
+  base64 -d <<<"$triggers" | sed '1{/sandbox/d}; /^\/\*!40000 DROP DATABASE IF EXISTS /d'
 }
 
 # Runs SQL in an empty database, as a login that can reach nothing else. Both are deleted afterwards.
@@ -194,16 +203,16 @@ accepted_settings() {
 
 # All databases as of one moment, after the accounts that their views, triggers and routines run as. A restore creates those locked.
 export_all() {
-  local names settings
-  names=$(sql --raw -e "SELECT schema_name FROM information_schema.schemata WHERE schema_name NOT IN ($own) ORDER BY 1")
-  mapfile -t names <<<"$names"
+  local databases names settings
+  databases=$(sql --raw -e "SELECT QUOTE(HEX(schema_name)), schema_name FROM information_schema.schemata WHERE BINARY schema_name NOT IN ($own) ORDER BY 2")
+  mapfile -t names < <(cut -f2- <<<"$databases")
   sql --raw -e "SELECT CONCAT('CREATE USER IF NOT EXISTS ', grantee, ' ACCOUNT LOCK; GRANT ', GROUP_CONCAT(privilege_type), ' ON \`',
       REPLACE(table_schema, '\`', '\`\`'), '\`.* TO ', grantee, ';')
     FROM information_schema.schema_privileges WHERE REPLACE(grantee, '''', '') IN ($definers) AND table_schema <> '$scratch'
     GROUP BY grantee, table_schema"
   settings=$(imported_settings)
   [ -z "$settings" ] || settings_statements <<<"$settings"
-  exact_dump as_admin "BINARY table_schema NOT IN ($own)" --dump-history --add-drop-database --databases -- "${names[@]}"
+  exact_dump as_admin "HEX(table_schema) IN ($(cut -f1 <<<"$databases" | paste -sd,))" --dump-history --add-drop-database --databases -- "${names[@]}"
 }
 
 # A dump has each row on a line of its own.

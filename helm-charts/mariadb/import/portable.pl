@@ -1,5 +1,6 @@
 # Rewrites a dump of one MySQL or MariaDB database so that an ordinary user can load it into the current database. Rows stay as they are.
-# With the argument schema it leaves the rows out. What the user must know goes to standard error, as do facts for settings.pl.
+# With the argument schema it leaves the rows out, unless another program wrote the file, whose statements may end anywhere.
+# What the user must know goes to standard error, as do facts for settings.pl.
 use strict;
 use warnings;
 
@@ -47,7 +48,7 @@ while (<STDIN>) {
     # Galera holds a transaction in memory, so a table must not be loaded as one.
     $in_skipped ||= !$in_rows && !$in_code && /^SET (?:\@OLD_AUTOCOMMIT=\S+ )?(?:\@\@)?autocommit ?=/i;
     if ($in_rows || $in_skipped) {
-        print $wants_rows ? $_ : "\n" if $in_rows;  # an error names the same line either way
+        print $wants_rows || !$is_dump ? $_ : "\n" if $in_rows;  # an error names the same line either way
         $in_rows = $in_skipped = 0 if /;\s*$/;
         next;
     }
