@@ -1,27 +1,22 @@
 """Imports, backups and downloads of MariaDB, with the chart's scripts and real servers."""
 
 import math
+import os
 import struct
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
+from subprocess import CompletedProcess
 
 import pytest
 
 from tests.charts.chart import Chart
-from tests.support.mariadb_servers import (
-    PASSWORD,
-    Login,
-    Service,
-    needs_servers,
-    outside_server,
-    running_service,
-    wait_until,
-)
+from tests.support.mariadb_programs import BIN, provide_programs
+from tests.support.mariadb_servers import PASSWORD, Login, Service, outside_server, running_service, wait_until
 
-pytestmark = [needs_servers, pytest.mark.timeout(900)]
+pytestmark = pytest.mark.release("upgrades")
 
 EVERY_BYTE = f"x'{bytes(range(256)).hex()}'"
 TEXTS = ["''", "'NULL'", r"'it''s \\ \0 \t \r\n \Z \"é😀\" x\t;'", "'x'", "' '"]
@@ -98,6 +93,13 @@ QUESTIONS = (
     "SELECT COUNT(*) FROM ticks WHERE name = label()",
     "SELECT 'a' = 'a ', 'a' = 'Á'",
 )
+
+
+@pytest.fixture(scope="module", autouse=True)
+def programs() -> Iterator[None]:
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("PATH", str(provide_programs()), prepend=os.pathsep)
+        yield
 
 
 @pytest.fixture(scope="module")
@@ -286,6 +288,18 @@ def test_a_file_may_name_the_database_of_the_service(service: Service, tmp_path:
     assert service.login().sql("SELECT * FROM v") == ["7"]
 
 
+def test_a_file_that_was_written_by_hand_loads(service: Service, tmp_path: Path) -> None:
+    file = tmp_path / "notes.sql"
+    file.write_text(
+        "CREATE TABLE notes (id INT PRIMARY KEY, note TEXT);\n"
+        "INSERT INTO notes VALUES (1, 'first;\nsecond'); -- of two lines\n"
+        "CREATE TABLE links (id INT REFERENCES notes (id));\n"
+        "  INSERT INTO links VALUES (1);\n"
+    )
+    service.importing("file", file)
+    assert service.login().sql("SELECT note FROM notes JOIN links USING (id)") == [r"first;\nsecond"]
+
+
 def test_settings_extra_takes_precedence(files: dict[str, str], mysqld: Login) -> None:
     source = new_source(mysqld, "CREATE TABLE t (id INT); SET GLOBAL time_zone = '+05:30'")
     settings = files["my.cnf"].replace("[mariadb-backup]", 'default_time_zone = "+02:00"\n[mariadb-backup]')
@@ -313,6 +327,58 @@ def test_a_backup_is_of_one_moment(service: Service) -> None:
     service.verb("import", backup)
     first, last = login.sql("SELECT COUNT(*) FROM a_first; SELECT COUNT(*) FROM z_last")
     assert first == last != "0"
+
+
+def export_with_change(service: Service, folder: Path, change: str, program: str, words: str) -> CompletedProcess[str]:
+    """Take a backup, and change the schema as soon as a program has ended whose arguments contain the words."""
+    (folder / "change.sql").write_text(change)
+    (folder / program).write_text(f"""#!/bin/sh
+        {BIN / program} "$@" || exit
+        case "$*" in *"{words}"*) ;; *) exit 0 ;; esac
+        mysql --no-defaults -h"$HOST" -uadmin app <{folder}/change.sql && : >{folder}/change.sql""")
+    (folder / program).chmod(0o755)
+    answer = service.run("verbs.sh", "export", PATH=f"{folder}:{os.environ['PATH']}")
+    assert (folder / "change.sql").read_text() == ""
+    return answer
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        "ALTER TABLE words MODIFY word VARCHAR(30); INSERT INTO words VALUES ('too long before')",
+        "ALTER TABLE words DROP KEY word; INSERT INTO words VALUES ('a'), ('a')",
+    ],
+)
+def test_a_backup_fails_if_its_rows_may_not_fit_its_definitions(service: Service, tmp_path: Path, change: str) -> None:
+    service.login().sql("CREATE OR REPLACE TABLE words (word VARCHAR(3) UNIQUE)")
+    answer = export_with_change(service, tmp_path, change, "mariadb-dump", "--skip-triggers")
+    assert answer.returncode != 0 and "The schema changed" in answer.stderr
+    assert "Dump completed" not in answer.stdout
+
+
+@pytest.mark.parametrize(
+    ("change", "words"),
+    [
+        ("CREATE TABLE late (n INT); CREATE TRIGGER late BEFORE INSERT ON late FOR EACH ROW DO 1", "--quick"),
+        ("CREATE DATABASE late; CREATE TABLE late.t (n INT); INSERT INTO late.t VALUES (1)", "schemata"),
+    ],
+)
+def test_a_backup_restores_without_what_was_created_meanwhile(
+    service: Service, tmp_path: Path, change: str, words: str
+) -> None:
+    answer = export_with_change(service, tmp_path, change, "mariadb", words)
+    assert answer.returncode == 0, answer.stderr
+    service.login("admin").sql("DROP TABLE IF EXISTS late; DROP DATABASE IF EXISTS late")
+    service.verb("import", answer.stdout)
+
+
+def test_a_backup_has_a_database_that_is_named_like_one_of_the_server(service: Service) -> None:
+    admin = service.login("admin")
+    admin.sql("CREATE DATABASE Sys; CREATE TABLE Sys.t (n INT); INSERT INTO Sys.t VALUES (7)")
+    backup = service.verb("export")
+    admin.sql("DROP DATABASE Sys")
+    service.verb("import", backup)
+    assert admin.sql("SELECT n FROM Sys.t; DROP DATABASE Sys") == ["7"]
 
 
 def test_settings_and_events_outlast_a_restore_a_restart_and_a_failover(own_service: Service, mysqld: Login) -> None:

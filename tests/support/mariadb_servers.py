@@ -1,7 +1,6 @@
 """The MariaDB chart's servers and scripts as processes on loopback, and a MySQL or MariaDB to import from.
 
-They need the programs of MariaDB 11.8, Galera, socat and MySQL 8 on PATH.
-$ANYWHERE_TEST_GALERA may name Galera's library.
+They need the folder of `mariadb_programs.provide_programs` on PATH.
 """
 
 from __future__ import annotations
@@ -9,7 +8,6 @@ from __future__ import annotations
 import os
 import re
 import secrets
-import shutil
 import signal
 import subprocess
 import tempfile
@@ -19,25 +17,13 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-import pytest
-
 from anywhere.launcher.ports import free_port
+from tests.support.mariadb_programs import GALERA
 
 CHART = Path(__file__).resolve().parents[2] / "helm-charts/mariadb"
-GALERA = os.environ.get("ANYWHERE_TEST_GALERA", "/usr/lib/galera/libgalera_smm.so")
 PASSWORD = "Secret-of-the-test"
 AS_ROOT = ["--user=root"] if os.geteuid() == 0 else []
 _POD_FOLDERS = re.compile(r"(?<![\w/.$}])/(settings|binding|auth|data|tmp|tls)\b")
-
-
-def _has_servers() -> bool:
-    if not all(map(shutil.which, ("mariadbd", "mysqld", "mysqldump", "socat", "perl"))) or not Path(GALERA).exists():
-        return False
-    mariadb, mysql = (subprocess.check_output([program, "--version"], text=True) for program in ("mariadbd", "mysqld"))
-    return "Ver 11.8." in mariadb and "Ver 8." in mysql
-
-
-needs_servers = pytest.mark.skipif(not _has_servers(), reason="MariaDB 11.8, Galera and MySQL 8 are not installed.")
 
 
 def wait_until(is_true: Callable[[], object], what: str, seconds: int = 120) -> None:
@@ -136,7 +122,7 @@ class Service:
         )
         settings = texts["settings/my.cnf"].replace("[mariadbd]", local)
         settings = settings.replace("pc.recovery=", f"gmcast.listen_addr=tcp://{address}:4567;pc.recovery=")
-        texts["settings/my.cnf"] = settings.replace("/usr/lib/galera/libgalera_smm.so", GALERA)
+        texts["settings/my.cnf"] = settings.replace("/usr/lib/galera/libgalera_smm.so", str(GALERA))
         for name, text in {**texts, "tmp/state": "", "data/log": ""}.items():
             (pod / name).parent.mkdir(parents=True, exist_ok=True)
             (pod / name).write_text(text)
