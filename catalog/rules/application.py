@@ -42,6 +42,9 @@ PAUSED = {
     "path": "env.ANYWHERE_PAUSED", "set": "1",
     "reason": "Its scheduled work would run twice. Remove this variable to let the copy replace the original.",
 }  # fmt: skip
+NOT_PAUSED = (
+    "Its version cannot pause, so its scheduled work would run twice. Update the original to {}, and back it up."
+)
 ONE_POD = {
     "component": "server", "title": "Replicas", "path": "replicas", "minimum": 1, "maximum": 1, "out": "refused",
     "in": "refused", "reason": "An application is one pod with a volume. Choose a larger plan instead.",
@@ -145,6 +148,14 @@ def _without_form(field: Any) -> Any:
     return {key: _without_form(part) for key, part in field.items() if key != "x-form"}
 
 
+def _pauses(declared: Document) -> list[dict[str, str]]:
+    """Return what a copy gets. Earlier versions without a `carry` take the latest one's, so their plan has to warn."""
+    if since := declared.get("pausesSince"):
+        earlier = {"versions": f"<{since}", "reason": NOT_PAUSED.format(since)}
+        return [PAUSED | {"versions": f">={since}"}, PAUSED | earlier]
+    return [PAUSED]
+
+
 def _package(stack: Document, member: Document, webapp: Document) -> dict[str, Any]:
     declared, title, (binding,) = member["application"], member["title"], member["bindings"]
     drill = {
@@ -171,6 +182,6 @@ def _package(stack: Document, member: Document, webapp: Document) -> dict[str, A
         "upgrades": [{"path": "serverVersion", "from": "*", "to": "*", "how": "rolling"}],
         "scaling": [ONE_POD], "failover": [{"mode": "none", "summary": "One pod. Requests fail until it is replaced."}],
         "binding": {**webapp["binding"], "type": "login"}, "probe": [*probe, *webapp["probe"]],
-        **({"carry": {"values": [PAUSED]}} if declared.get("hasScheduledWork") else {}),
+        **({"carry": {"values": _pauses(declared)}} if declared.get("hasScheduledWork") else {}),
         "pages": [{"name": "app", "title": title, "endpoint": "http"}],
     }  # fmt: skip

@@ -1,7 +1,7 @@
 apiVersion: anywhere/v1
 kind: Stack
 name: gitea
-version: 2.0.0
+version: 2.1.0
 title: Gitea
 summary: Git hosting with issues and pull requests.
 category: developer-tools
@@ -14,6 +14,8 @@ readme: |
 
   Git works over HTTP, so give it a domain; there is no SSH. For [more settings](https://docs.gitea.com/administration/config-cheat-sheet),
   such as `[mailer]`, put their lines into the secret `APP_INI`: `anywhere env set NAME-app --secret APP_INI <more.ini`.
+
+  A restored or copied Gitea has its schedules, mirrors, webhooks, mail and Actions off until you remove its variable `ANYWHERE_PAUSED`.
 plans:
   - {name: small, title: Small, summary: "512 MiB of memory, 10 GiB of disk, and one database server.", recommended: true}
   - {name: standard, title: Standard, summary: "2 GiB of memory, 50 GiB of disk, and three database servers."}
@@ -31,6 +33,8 @@ members:
     application:
       version: 28.4.0
       username: administrator
+      hasScheduledWork: true
+      pausesSince: 2.1.0
       secrets: [SECRET_KEY, INTERNAL_TOKEN, JWT_SEED, LFS_SEED]
       plans:
         small: {resources: {cpu: 100m, memory: 512Mi}, persistence: {size: 10Gi}}
@@ -70,6 +74,11 @@ members:
         DISABLE_REGISTRATION = true
         $APP_INI
         END
+        # These come last, so that APP_INI does not turn them on.
+        [ -z "$ANYWHERE_PAUSED" ] || {
+          printf '[%s]\nENABLED = false\n' cron cron.update_mirrors mirror mailer email.incoming actions
+          printf '[security]\nDISABLE_WEBHOOKS = true\n'
+        } >>"$GITEA_APP_INI"
         api() { # LOGIN PATH OPTION…
           login=$1 path=$2
           shift 2

@@ -6,7 +6,7 @@ import os
 import signal
 import subprocess
 from base64 import b64encode
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
@@ -67,10 +67,12 @@ class Gitea:
 
 
 @contextmanager
-def running_gitea(root: Path, host: str) -> Iterator[Gitea]:
-    """Serve on an address of this machine."""
+def running_gitea(
+    root: Path, host: str, configure: Callable[[str], str] = str, tokens: Mapping[str, str] | None = None
+) -> Iterator[Gitea]:
+    """Serve on an address of this machine. `configure` changes the settings; with `tokens`, its users exist already."""
     port = free_ports()
-    (root / "app.ini").write_text(SETTINGS.format(root=root, host=host, port=port))
+    (root / "app.ini").write_text(configure(SETTINGS.format(root=root, host=host, port=port)))
     program = ["gitea", "--config", str(root / "app.ini")]
     env = {"PATH": os.environ["PATH"], "HOME": str(root), "GITEA_I_AM_BEING_UNSAFE_RUNNING_AS_ROOT": "true"}
 
@@ -79,7 +81,7 @@ def running_gitea(root: Path, host: str) -> Iterator[Gitea]:
 
     run("migrate")
     new_user = ("admin", "user", "create", "--random-password", "--must-change-password=false", "--access-token")
-    tokens = {
+    tokens = tokens or {
         name: run(*new_user, "--username", name, "--email", f"{name}@example.com").split("created... ")[1].split()[0]
         for name in ("acme", "stranger")
     }

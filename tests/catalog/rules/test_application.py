@@ -13,6 +13,7 @@ from catalog.charts import bundled
 from catalog.models import Version
 from catalog.publishing.actions import publish_bundled, publish_bundled_stacks
 from catalog.rules import application
+from services.backups.rules import copies
 from services.core.actions.service_choices import choice_after_change, guard_problems
 from services.core.selectors.effective_values import server_version
 from services.rollouts.targets import Target, next_target
@@ -96,3 +97,10 @@ def test_the_update_policy_takes_the_next_version_at_its_level_and_there_is_no_w
     ):  # fmt: skip
         Operation.objects.filter(pk=failed.pk).update(error={"code": code})
         assert refused() == expected, code
+
+
+def test_a_copy_of_gitea_is_paused_and_the_plan_warns_about_a_version_that_cannot_be():
+    package = yaml.safe_load(APPLICATIONS["gitea"]["package.yaml"])
+    (paused,), (earlier,) = (copies.declared(package, version, {}, is_standby=False) for version in ("2.1.0", "2.0.0"))
+    assert paused.patch == {"env": {"ANYWHERE_PAUSED": "1"}}
+    assert "cannot pause" in earlier.reason and "cannot pause" not in paused.reason
