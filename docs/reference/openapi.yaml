@@ -3894,6 +3894,56 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
           description: A refusal, with a stable code.
+  /api/v1/environments/{id}/accept-credentials/:
+    post:
+      operationId: environments_accept_credentials
+      description: Return the operation that starts the workers and release commands
+        which the copy holds back.
+      parameters:
+      - in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: ^[ -~]+$
+        description: The same key with the same body replays the first response, for
+          24 hours.
+      - in: header
+        name: If-Match
+        schema:
+          type: string
+        description: The ETag of this resource or, for an action, of its parent resource.
+          If the ETag has changed, the response is 412.
+      - in: path
+        name: id
+        schema:
+          type: string
+          format: uuid
+        required: true
+      tags:
+      - environments
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/EmptyRequest'
+      security:
+      - token: []
+      - cookieAuth: []
+      responses:
+        '202':
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Operation'
+          description: ''
+        default:
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+          description: A refusal, with a stable code.
   /api/v1/environments/{id}/copy/:
     post:
       operationId: environments_copy
@@ -19603,7 +19653,7 @@ components:
       - name
     AllowPreviewRequest:
       type: object
-      description: The permission for one commit of a fork.
+      description: The permission for one commit of a fork or a bot.
       properties:
         commit:
           type: string
@@ -22142,7 +22192,24 @@ components:
         data:
           type: boolean
           default: false
-          description: Each service that has backups starts from the latest.
+          description: Services that have backups start from the latest, except queues.
+        data_of:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 63
+          description: Services that start from their latest backup in any case, also
+            queues.
+          maxItems: 100
+        empty:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 63
+          description: Services that start empty, in spite of `data`.
+          maxItems: 100
         scrub:
           type: object
           additionalProperties:
@@ -22163,6 +22230,23 @@ components:
           type: boolean
           default: true
           description: Copy the secrets that people gave, such as API keys.
+        variables:
+          type: object
+          additionalProperties:
+            type: string
+            maxLength: 65536
+          description: Its own variables. By NAME, for the apps that have it or else
+            for all; or by SERVICE/NAME.
+        secret_variables:
+          type: object
+          additionalProperties:
+            type: string
+            maxLength: 65536
+          description: Its own secrets, named like `variables`.
+        accept_credentials:
+          type: boolean
+          default: false
+          description: Run workers and release commands also with the source's credentials.
         keep_plans:
           type: boolean
           default: false
@@ -23347,9 +23431,14 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/EnvironmentService'
+        held:
+          type: array
+          items:
+            $ref: '#/components/schemas/HeldWork'
       required:
       - cluster
       - expires_at
+      - held
       - id
       - is_copy
       - name
@@ -24255,6 +24344,26 @@ components:
       - next
       - previous
       - results
+    HeldWork:
+      type: object
+      description: What an app of a copy does not run until its source's credentials
+        are replaced or accepted.
+      properties:
+        service:
+          type: string
+        credentials:
+          type: array
+          items:
+            type: string
+          description: Empty when the work is about to start.
+        work:
+          type: array
+          items:
+            type: string
+      required:
+      - credentials
+      - service
+      - work
     IdentityProvider:
       type: object
       description: An OpenID Connect provider, without its secret.
@@ -29683,6 +29792,8 @@ components:
           type: string
         is_fork:
           type: boolean
+        is_bot:
+          type: boolean
         has_secrets:
           type: boolean
         state:
@@ -29702,6 +29813,10 @@ components:
           type: string
           description: Return the URL of its app; empty without a domain.
           readOnly: true
+        is_held:
+          type: boolean
+          description: Work waits for credentials; its environment says which.
+          readOnly: true
         expires_at:
           type: string
           format: date-time
@@ -29711,7 +29826,9 @@ components:
       - expires_at
       - has_secrets
       - id
+      - is_bot
       - is_fork
+      - is_held
       - number
       - problem
       - report_problem
@@ -29728,6 +29845,14 @@ components:
           description: Its id; empty for the source's.
         data:
           type: boolean
+        data_of:
+          type: array
+          items:
+            type: string
+        empty:
+          type: array
+          items:
+            type: string
         scrub:
           type: object
           additionalProperties:
@@ -29738,11 +29863,16 @@ components:
             type: string
         secrets:
           type: boolean
+        accept_credentials:
+          type: boolean
         keep_plans:
           type: boolean
       required:
+      - accept_credentials
       - cluster
       - data
+      - data_of
+      - empty
       - keep_plans
       - scrub
       - secrets
@@ -29760,7 +29890,7 @@ components:
     PreviewSettingsRequest:
       type: object
       description: All settings of an environment's previews. What is left out gets
-        its default, except the token.
+        its default, except the token and variables.
       properties:
         cluster:
           type: string
@@ -29770,7 +29900,24 @@ components:
         data:
           type: boolean
           default: false
-          description: Each service that has backups starts from the latest.
+          description: Services that have backups start from the latest, except queues.
+        data_of:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 63
+          description: Services that start from their latest backup in any case, also
+            queues.
+          maxItems: 100
+        empty:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            maxLength: 63
+          description: Services that start empty, in spite of `data`.
+          maxItems: 100
         scrub:
           type: object
           additionalProperties:
@@ -29791,6 +29938,25 @@ components:
           type: boolean
           default: true
           description: Copy the secrets that people gave, such as API keys.
+        variables:
+          type: object
+          additionalProperties:
+            type: string
+            nullable: true
+            maxLength: 65536
+          description: The previews' own variables. By NAME, for the apps that have
+            it or else for all; or by SERVICE/NAME. Others stay; null removes one.
+        secret_variables:
+          type: object
+          additionalProperties:
+            type: string
+            nullable: true
+            maxLength: 65536
+          description: Their own secrets, given like `variables`.
+        accept_credentials:
+          type: boolean
+          default: false
+          description: Run workers and release commands also with the source's credentials.
         keep_plans:
           type: boolean
           default: false
@@ -29819,6 +29985,15 @@ components:
             pattern: ^[!-~]*$
           - type: string
             maxLength: 0
+        fork_variables:
+          type: array
+          items:
+            type: string
+            minLength: 1
+            pattern: ^([a-z0-9-]{1,63}/)?[A-Za-z_][A-Za-z0-9_]{0,127}$
+          description: The only variables that a fork or a bot gets unless it is trusted,
+            as NAME or SERVICE/NAME.
+          maxItems: 200
       required:
       - enabled
       additionalProperties: false
@@ -29832,6 +30007,19 @@ components:
       - removing
       - removed
       type: string
+    PreviewVariable:
+      type: object
+      description: A variable that previews get in place of their source's.
+      properties:
+        name:
+          type: string
+        value:
+          type: string
+          nullable: true
+          description: Null for a secret.
+      required:
+      - name
+      - value
     Previews:
       type: object
       description: The settings of an environment's previews, and its pull requests.
@@ -29846,6 +30034,15 @@ components:
           allOf:
           - $ref: '#/components/schemas/PreviewOptions'
           readOnly: true
+        variables:
+          type: array
+          items:
+            $ref: '#/components/schemas/PreviewVariable'
+          readOnly: true
+        fork_variables:
+          type: array
+          items:
+            type: string
         has_token:
           type: boolean
           description: Return whether a token for commit statuses is stored.
@@ -29866,12 +30063,14 @@ components:
           readOnly: true
       required:
       - enabled
+      - fork_variables
       - has_token
       - hours
       - limit
       - namespace_manifest
       - options
       - results
+      - variables
       - webhook_url
     Price:
       type: object
@@ -33436,6 +33635,27 @@ components:
           type: string
         has_data:
           type: boolean
+        has_backup:
+          type: boolean
+          description: Its data can be chosen.
+        is_queue:
+          type: boolean
+          description: It gets its data only by `data_of`.
+        kept_variables:
+          type: array
+          items:
+            type: string
+          description: The names of its source's.
+        credentials:
+          type: array
+          items:
+            type: string
+          description: Those of them that may open the source's accounts elsewhere.
+        held:
+          type: array
+          items:
+            type: string
+          description: What does not run because of them.
         url:
           type: string
         notes:
@@ -33443,7 +33663,12 @@ components:
           items:
             type: string
       required:
+      - credentials
+      - has_backup
       - has_data
+      - held
+      - is_queue
+      - kept_variables
       - name
       - notes
       - package

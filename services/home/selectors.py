@@ -129,11 +129,12 @@ def _approvals(organization: Organization) -> Iterator[Item]:
 
 
 def _forks(organization: Organization) -> Iterator[Item]:
-    for preview in previews.waiting_forks(organization)[: MOST + 1]:
+    for preview in previews.waiting_for_permission(organization)[: MOST + 1]:
         assert preview.settings
         page = f"/o/{organization.slug}/projects/{preview.settings.source.reference}?request={preview.number}"
         title = f"The pull request {preview} waits for its preview to be allowed"
-        yield item("approval", title, "It comes from a fork.", preview.created_at, "Review", page)
+        origin = "It comes from a fork." if preview.is_fork else "It comes from a bot."
+        yield item("approval", title, origin, preview.created_at, "Review", page)
 
 
 def _shared_packages(organization: Organization) -> Iterator[Item]:

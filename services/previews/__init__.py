@@ -2,5 +2,5 @@
 
 The webhook records what the git host says. `operations.take_step` compares that with the preview's environment and
 takes the next step, so events may come twice or while an operation runs. Previews are made in the name of whoever
-turned them on. The code of a fork runs only once a member has allowed that very commit.
+turned them on. The code of a fork or a bot runs only once a member has allowed that very commit.
 """

@@ -32,7 +32,7 @@ def other_commit(number: int, commit: str) -> PreviewRefused:
 
 def not_a_fork(number: int) -> PreviewRefused:
     """Return the error for the permission of a request that needs none."""
-    return PreviewRefused(f"The pull request {number} is not from a fork, so it needs no permission.")
+    return PreviewRefused(f"The pull request {number} is from neither a fork nor a bot, so it needs no permission.")
 
 
 def at_limit(limit: int) -> PreviewRefused:

@@ -1,38 +1,36 @@
-"""Brings a preview one step closer to its pull request, and tells the git host."""
+"""Brings a preview one step closer to its pull request."""
 
 from __future__ import annotations
 
-import json
 from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
-from django.conf import settings
 from django.db import transaction
 from django.db.models import Q
 from django.utils import timezone
 
 from anywhere.accounts import access
 from anywhere.lib.errors import UserFault
-from anywhere.lib.http_client import HttpClient, RequestError
-from anywhere.operations.models import ACTIVE, State
-from catalog.rules.values import find, put
-from services.builds import selectors as builds
-from services.core.actions.service_requests import request_patch
+from anywhere.operations.models import ACTIVE, Operation, State
+from catalog.rules.values import find, overlay
+from services.core.actions.service_requests import lock_present, request_patch
 from services.core.models import Service
-from services.previews import actions, errors, selectors
+from services.previews import actions, errors, reporting, selectors
 from services.previews.models import Preview, PreviewSettings
-from services.previews.rules import statuses
 from services.projects.actions.copying import request_copy
+from services.projects.actions.following import follow
 from services.projects.actions.parents import request_parent
 from services.projects.actions.removing import request_removal
 from services.projects.actions.requests import lock_projects
 from services.projects.models import Environment
+from services.projects.rules.copied_variables import COMMIT, PULL_REQUEST
 from services.projects.selectors import project_details as projects
-from services.projects.selectors.environment_plans import CopyOptions
+from services.projects.selectors.environment_plans import CopyOptions, plan_copy
 
 SOON, LATER, AFTER_FAILURE = timedelta(0), timedelta(seconds=30), timedelta(minutes=5)
+LAST_REPORT = timedelta(days=1)  # so long after its expiry, a git host is still asked to end a status
 
 
 def due(now: datetime) -> list[tuple[UUID, UUID]]:
@@ -43,7 +41,7 @@ def due(now: datetime) -> list[tuple[UUID, UUID]]:
 def advance(preview_id: UUID) -> None:
     """Take the preview's next step, and report its state."""
     if preview := take_step(preview_id):
-        _report(preview)
+        reporting.report(preview)
 
 
 @transaction.atomic
@@ -52,10 +50,11 @@ def take_step(preview_id: UUID) -> Preview | None:
     if (known := Preview.objects.filter(pk=preview_id).first()) is None:
         return None
     lock_projects(known.organization)
-    if (preview := selectors.previews().filter(pk=preview_id).first()) is None:
+    if (preview := selectors.previews().select_for_update(of=("self",)).filter(pk=preview_id).first()) is None:
         return None
     now = timezone.now()
-    if not preview.environment and (preview.expires_at <= now or not preview.settings):
+    kept_until = preview.expires_at + LAST_REPORT if preview.unfinished_commit else preview.expires_at
+    if not preview.environment and (kept_until <= now or not preview.settings):
         preview.delete()  # not when it is closed: a late event would bring it back
         return None
     try:
@@ -64,7 +63,7 @@ def take_step(preview_id: UUID) -> Preview | None:
     except UserFault as refusal:
         preview.refresh_from_db()
         wait, preview.problem = LATER, refusal.detail
-    if _unreported(preview):
+    if reporting.unreported(preview):
         wait = min(LATER if wait is None else wait, LATER) if preview.report_problem else SOON
     preview.due_at = preview.expires_at if wait is None else now + wait
     preview.save()
@@ -114,15 +113,46 @@ def _mute(preview: Preview, until: datetime) -> None:
 
 
 def _gets_secrets(preview: Preview) -> bool:
-    return not preview.is_fork or preview.is_trusted
+    return not preview.is_unread or preview.is_trusted
 
 
 def _is_outdated(preview: Preview, environment: Environment) -> bool:
     """Return whether the environment has to be made anew: it is not whole, or has more or less than it should."""
-    last, options = environment.operation, preview.settings and preview.settings.options
+    last, row = environment.operation, preview.settings
     is_next = preview.deployed_commit != preview.commit and not preview.needs_permission
     is_broken = last is not None and last.kind == "copy_environment" and last.state not in (*ACTIVE, State.SUCCEEDED)
-    return (is_next and is_broken) or (preview.has_secrets, preview.options) != (_gets_secrets(preview), options)
+    if (is_next and is_broken) or row is None or preview.has_secrets != _gets_secrets(preview):
+        return True
+    return _lasting(preview.options) != _lasting(_settings_for(preview, row))
+
+
+def _settings_for(preview: Preview, row: PreviewSettings) -> dict[str, Any]:
+    return row.options if _gets_secrets(preview) else {**row.options, "fork_variables": row.fork_variables}
+
+
+def _lasting(options: dict[str, Any]) -> dict[str, Any]:
+    """Return the options that only a new environment can change, without those that earlier versions did not store."""
+    return {"data_of": [], "empty": [], **options, "accept_credentials": None}
+
+
+def _copy_options(preview: Preview, row: PreviewSettings) -> CopyOptions:
+    """Return what the preview gets. With the git login, a fork's submodules could read other repositories."""
+    options = actions.options_of(row)
+    if _gets_secrets(preview):
+        return options
+    return CopyOptions(
+        secrets=options.secrets,
+        accept_credentials=options.accept_credentials,
+        variables=options.variables,
+        is_trusted=False,
+        chosen_variables=row.fork_variables,
+        has_git_login=not preview.is_fork,
+    )
+
+
+def _commit_patch(preview: Preview) -> dict[str, Any]:
+    variables = {COMMIT: preview.commit, PULL_REQUEST: str(preview.number)}
+    return {"source": {"git": {"ref": preview.commit}}, "env": variables}
 
 
 def _create(preview: Preview, row: PreviewSettings) -> None:
@@ -133,15 +163,15 @@ def _create(preview: Preview, row: PreviewSettings) -> None:
         raise errors.at_limit(row.limit)
     if source.project.environments.filter(name=name).exists():  # of another repository or source
         name = f"{name}-{preview.pk.hex[:4]}"
-    preview.has_secrets, preview.options = _gets_secrets(preview), row.options
-    options = actions.options_of(row) if preview.has_secrets else CopyOptions(secrets=False, is_trusted=False)
+    preview.has_secrets, preview.options = _gets_secrets(preview), _settings_for(preview, row)
+    options = _copy_options(preview, row)
     patches: dict[str, Any] = {
         one.name: {"sleep": {"enabled": True}}
         for one in projects.graph_of(source)
         if projects.is_app(one) and find(one.version.values, "sleep.enabled") is not None
     }
-    for app in selectors.apps_from_git(source, preview.repository):
-        patches[app.name] = put(patches.get(app.name, {}), "source.git.ref", preview.commit)
+    for app in selectors.apps_from_git(source, preview.paths):
+        patches[app.name] = patches.get(app.name, {}) | _commit_patch(preview)
         if not preview.has_secrets:
             patches[app.name]["source"]["buildSecrets"] = None
     assert row.requested_by
@@ -152,54 +182,28 @@ def _create(preview: Preview, row: PreviewSettings) -> None:
 
 def _apps(preview: Preview, environment: Environment) -> list[Service]:
     """Return the apps that run the pull request's code. Without one, a ready preview would prove nothing."""
-    if apps := selectors.apps_from_git(environment, preview.repository):
+    if apps := selectors.apps_from_git(environment, preview.paths):
         return apps
     raise errors.without_app(preview.repository)
 
 
 def _deploy(preview: Preview, row: PreviewSettings, environment: Environment) -> None:
-    summary, patch = f"Deploy {preview.commit[:7]}", put({}, "source.git.ref", preview.commit)
-    changes = [request_patch(app, row.requested_by, summary, lambda _: patch) for app in _apps(preview, environment)]
+    """Deploy the commit, and bring to each app the changes of its source's variables."""
+    if row.source_cluster != row.source.cluster_id:
+        raise errors.source_moved(row.source.reference)
+    options = replace(_copy_options(preview, row), data=False, data_of=(), scrub={})
+    planned = plan_copy(row.source, environment.cluster, environment.namespace, options)
+    variables = {copy.source.name: copy.variables for copy in planned}
+    of_request, summary, changes = _apps(preview, environment), f"Deploy {preview.commit[:7]}", []
+    for service in projects.services_in(environment.cluster_id, environment.namespace):
+        wanted = None if service.suspension else variables.get(service.name)
+        patch = follow(lock_present(service), wanted) if wanted else {}
+        if service in of_request:
+            changes.append(_request_change(service, row, summary, overlay([patch, _commit_patch(preview)])))
+        elif patch:
+            changes.append(_request_change(service, row, f"Take the variables of {row.source.reference}", patch))
     request_parent(environment, row.requested_by, "deploy_environment", summary, changes)
 
 
-def _unreported(preview: Preview) -> str:
-    """Return the state that the git host has yet to learn of the newest commit; "" if there is none."""
-    state = selectors.state_of(preview)
-    return state if state in statuses.STATUSES and preview.reported != f"{preview.commit} {state}" else ""
-
-
-def _report(preview: Preview) -> None:
-    """Set the status of the commit if it has changed. A host that does not answer is asked again."""
-    state, row, rows = _unreported(preview), preview.settings, Preview.objects.filter(pk=preview.pk)
-    reported = f"{preview.commit} {state}"
-    if row is None or not state:
-        return
-    if (app := next(iter(selectors.apps_from_git(row.source, preview.repository)), None)) is None:
-        rows.update(reported=reported)
-        return
-    git_url, project = selectors.git_url(app), row.source.project
-    token = (row.tokens or {}).get(statuses.origin_of(git_url)) or (app.secrets or {}).get("source.git.token")
-    page = f"{settings.PUBLIC_URL}/o/{preview.organization.slug}/projects/{project.name}"
-    page += f"/{preview.environment.name}" if preview.environment else ""
-    link = (selectors.app_url(preview) if state == "ready" else "") or page
-    status = statuses.CommitStatus(
-        preview.commit, state, f"Anywhere / {row.source.reference}", link, preview.number * preview.is_fork
-    )
-    try:
-        request = statuses.request(preview.host, git_url, preview.repository, status)
-        problem = _post(*request, token, builds.settings_of(preview.organization_id).ca) if token else errors.NO_TOKEN
-    except RequestError as error:
-        rows.update(report_problem=str(error))
-    else:
-        rows.update(reported=reported, report_problem=problem)
-
-
-def _post(url: str, body: dict[str, str], token: str, ca: str) -> str:
-    """Return why the host has refused the status, or ""; raise RequestError if another attempt may help."""
-    headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
-    client = HttpClient(seconds=10, redirects=3, ca=ca)  # a repository may have been renamed
-    with client.request("POST", url, headers, json.dumps(body).encode(), limit=1 << 20) as response:
-        if response.status == 429 or response.status >= 500:
-            raise RequestError(url, f"answered {response.status}.")
-        return "" if response.status < 300 else errors.STATUS_REFUSED.format(status=response.status)
+def _request_change(service: Service, row: PreviewSettings, summary: str, patch: dict[str, Any]) -> Operation:
+    return request_patch(service, row.requested_by, summary, lambda _: patch)

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from django.db.models import F, QuerySet
+from collections.abc import Sequence
+
+from django.db.models import F, Q, QuerySet
 from django.utils import timezone
 
 from anywhere.accounts.models import Organization
@@ -15,6 +17,7 @@ from services.projects.models import Environment
 from services.projects.selectors import project_details as projects
 
 STATES = [*STATUSES, "removing", "removed"]
+UNREAD = Q(is_fork=True) | Q(is_bot=True)
 
 
 def settings_of(source: Environment) -> PreviewSettings:
@@ -28,9 +31,9 @@ def previews() -> QuerySet[Preview]:
     return rows.order_by("-created_at")
 
 
-def waiting_forks(organization: Organization) -> QuerySet[Preview]:
+def waiting_for_permission(organization: Organization) -> QuerySet[Preview]:
     """Return the open pull requests whose newest commit no member has allowed yet."""
-    rows = previews().filter(organization=organization, settings__enabled=True, is_fork=True, is_open=True)
+    rows = previews().filter(UNREAD, organization=organization, settings__enabled=True, is_open=True)
     return rows.filter(expires_at__gt=timezone.now()).exclude(allowed_commit=F("commit"))
 
 
@@ -39,10 +42,10 @@ def git_url(service: Service) -> str:
     return str(find(service.values, "source.git.url") or "") if projects.is_app(service) else ""
 
 
-def apps_from_git(environment: Environment, repository: str = "") -> list[Service]:
-    """Return the environment's apps that are built from a repository, by default from any."""
+def apps_from_git(environment: Environment, paths: Sequence[str] = ()) -> list[Service]:
+    """Return the environment's apps that are built from the repository with one of these paths, by default from any."""
     apps = (one for one in projects.services_in(environment.cluster_id, environment.namespace) if git_url(one))
-    return [one for one in apps if not repository or is_repository(git_url(one), repository)]
+    return [one for one in apps if not paths or any(is_repository(git_url(one), path) for path in paths)]
 
 
 def is_wanted(preview: Preview) -> bool:
@@ -70,5 +73,5 @@ def state_of(preview: Preview) -> str:
 
 def app_url(preview: Preview) -> str:
     """Return the URL of the preview's app; "" while it has no domain."""
-    apps = apps_from_git(preview.environment, preview.repository) if preview.environment else []
+    apps = apps_from_git(preview.environment, preview.paths) if preview.environment else []
     return next(filter(None, map(projects.url_of, apps)), "")

@@ -80,8 +80,20 @@ def no_backups(name: str) -> EnvironmentRefused:
     )
 
 
+def no_backup_of(name: str) -> EnvironmentRefused:
+    """Return the error for a service whose data is chosen, and that has no backup."""
+    return EnvironmentRefused.of_field(
+        "data_of", f"{name} has no backup. Take one on its Backups tab or with `anywhere backups create {name}`."
+    )
+
+
+def nothing_held(name: str) -> EnvironmentRefused:
+    """Return the error for accepting credentials where no work waits for that."""
+    return EnvironmentRefused(f"{name} holds no work back, so there is nothing to accept.")
+
+
 def unknown_service(field: str, name: str, known: Iterable[str]) -> EnvironmentRefused:
-    """Return the error for a service in `share` or `scrub` that is not among those which this field can name."""
+    """Return the error for a service that is not among those which a field, such as `share`, can name."""
     return EnvironmentRefused.of_field(field, f"{name} is none of the services for this: {', '.join(known) or 'none'}.")
 
 

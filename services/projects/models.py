@@ -8,8 +8,11 @@ from django.db import models
 
 from anywhere.accounts.models import Organization
 from anywhere.clusters.models import Cluster
+from anywhere.lib.encryption import Sealed, SealedField
+from anywhere.lib.inheritance import TAKEOVERS, Inheritance
 from anywhere.lib.models import Row
 from anywhere.operations.models import Operation
+from services.core.models import Service
 
 NAME_LIMIT = 30  # a namespace has room for the names of project and environment
 
@@ -62,3 +65,21 @@ class Environment(Row):
     def subject(self) -> tuple[str, UUID, str]:
         """Return it as the subject of an operation or an audit entry."""
         return "environment", self.pk, self.reference
+
+
+class CopiedApp(Row):
+    """What an app of a copied environment was given, and what it holds back. The lock of its service guards it."""
+
+    service = models.OneToOneField(Service, on_delete=models.CASCADE, related_name="+")
+    given_blob = SealedField()  # the digest of each variable that the portal gave it last
+    credentials = models.JSONField(default=list)  # those of them that are its source's, and that nobody has accepted
+    held_blob = SealedField()  # its HeldWork; null while nothing waits
+    checked_generation = models.PositiveIntegerField(default=0)  # of the service, when it still had those credentials
+
+    given = Sealed("given_blob")
+    held = Sealed("held_blob")
+
+    INHERITANCE = Inheritance(TAKEOVERS, by="services.projects.actions.holds.pass_on")
+
+    def __str__(self) -> str:
+        return str(self.service_id)

@@ -394,6 +394,7 @@ CASES: dict[tuple[str, str], str] = {
     ("environments/<uuid:environment>/", "put"): CHANGE,
     ("environments/<uuid:environment>/", "delete"): CHANGE,
     ("environments/<uuid:environment>/copy/", "post"): CHANGE,
+    ("environments/<uuid:environment>/accept-credentials/", "post"): CHANGE,
     ("environments/<uuid:environment>/promote/", "post"): CHANGE,
     ("environments/<uuid:environment>/remove/", "post"): CHANGE,
     ("environments/<uuid:environment>/previews/", "get"): VIEW,

@@ -16,7 +16,10 @@ ROLES = (REFERENCE / "roles.md").read_text()
 VARIABLE = re.compile(r"(?:ANYWHERE_[A-Z_]+[A-Z]|DATABASE_URL|REDIS_URL|HTTPS_PROXY|NO_PROXY)")
 READERS = {"text", "words", "number", "flag"}
 OF_THE_TESTS = {"ANYWHERE_TEST_DATABASE", "ANYWHERE_SUPERVISED"}  # not set by users
-OF_APPS = {"ANYWHERE_DRILL", "ANYWHERE_PAUSED", "ANYWHERE_APP_HOST", "ANYWHERE_APP_URL"}  # given to builds, not read
+OF_APPS = {  # given to apps and builds, not read
+    "ANYWHERE_DRILL", "ANYWHERE_PAUSED", "ANYWHERE_APP_HOST", "ANYWHERE_APP_URL", "ANYWHERE_COMMIT",
+    "ANYWHERE_PULL_REQUEST",
+}  # fmt: skip
 
 
 def nodes(pattern):

@@ -1370,6 +1370,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/environments/{id}/accept-credentials/": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Return the operation that starts the workers and release commands which the copy holds back. */
+        post: operations["environments_accept_credentials"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/environments/{id}/copy/": {
         parameters: {
             query?: never;
@@ -6276,7 +6293,7 @@ export interface components {
             id: string;
             name: string;
         };
-        /** @description The permission for one commit of a fork. */
+        /** @description The permission for one commit of a fork or a bot. */
         AllowPreviewRequest: {
             /** @description The commit that you have read, or its beginning. */
             commit: string;
@@ -7273,10 +7290,14 @@ export interface components {
              */
             cluster?: string;
             /**
-             * @description Each service that has backups starts from the latest.
+             * @description Services that have backups start from the latest, except queues.
              * @default false
              */
             data?: boolean;
+            /** @description Services that start from their latest backup in any case, also queues. */
+            data_of?: string[];
+            /** @description Services that start empty, in spite of `data`. */
+            empty?: string[];
             /** @description By service, a shell command that runs in its pod before others start. If it fails, the data goes. */
             scrub?: {
                 [key: string]: string;
@@ -7288,6 +7309,19 @@ export interface components {
              * @default true
              */
             secrets?: boolean;
+            /** @description Its own variables. By NAME, for the apps that have it or else for all; or by SERVICE/NAME. */
+            variables?: {
+                [key: string]: string;
+            };
+            /** @description Its own secrets, named like `variables`. */
+            secret_variables?: {
+                [key: string]: string;
+            };
+            /**
+             * @description Run workers and release commands also with the source's credentials.
+             * @default false
+             */
+            accept_credentials?: boolean;
             /**
              * @description Otherwise services get their smallest plan.
              * @default false
@@ -7788,6 +7822,7 @@ export interface components {
             verdict: components["schemas"]["VerdictEnum"];
             service_count: number;
             services: components["schemas"]["EnvironmentService"][];
+            held: components["schemas"]["HeldWork"][];
         };
         /** @description The plan of a promotion. It has no operation in a dry run, or if the target runs these images. */
         EnvironmentPromotion: {
@@ -8147,6 +8182,13 @@ export interface components {
             previous: string | null;
             /** @description The maximum number of rows per page. */
             limit: number;
+        };
+        /** @description What an app of a copy does not run until its source's credentials are replaced or accepted. */
+        HeldWork: {
+            service: string;
+            /** @description Empty when the work is about to start. */
+            credentials: string[];
+            work: string[];
         };
         /** @description An OpenID Connect provider, without its secret. */
         IdentityProvider: {
@@ -10265,6 +10307,7 @@ export interface components {
             request_url: string;
             commit: string;
             is_fork: boolean;
+            is_bot: boolean;
             has_secrets: boolean;
             readonly state: components["schemas"]["PreviewStateEnum"];
             /** @description Why it waits. */
@@ -10275,6 +10318,8 @@ export interface components {
             environment?: string;
             /** @description Return the URL of its app; empty without a domain. */
             readonly app_url: string;
+            /** @description Work waits for credentials; its environment says which. */
+            readonly is_held: boolean;
             /** Format: date-time */
             expires_at: string;
         };
@@ -10283,11 +10328,14 @@ export interface components {
             /** @description Its id; empty for the source's. */
             cluster: string;
             data: boolean;
+            data_of: string[];
+            empty: string[];
             scrub: {
                 [key: string]: string;
             };
             share: string[];
             secrets: boolean;
+            accept_credentials: boolean;
             keep_plans: boolean;
         };
         /** @description The preview that an event concerns; null for another event or repository. */
@@ -10295,7 +10343,7 @@ export interface components {
             /** Format: uuid */
             preview: string | null;
         };
-        /** @description All settings of an environment's previews. What is left out gets its default, except the token. */
+        /** @description All settings of an environment's previews. What is left out gets its default, except the token and variables. */
         PreviewSettingsRequest: {
             /**
              * @description Its id or name; by default the source's.
@@ -10303,10 +10351,14 @@ export interface components {
              */
             cluster?: string;
             /**
-             * @description Each service that has backups starts from the latest.
+             * @description Services that have backups start from the latest, except queues.
              * @default false
              */
             data?: boolean;
+            /** @description Services that start from their latest backup in any case, also queues. */
+            data_of?: string[];
+            /** @description Services that start empty, in spite of `data`. */
+            empty?: string[];
             /** @description By service, a shell command that runs in its pod before others start. If it fails, the data goes. */
             scrub?: {
                 [key: string]: string;
@@ -10318,6 +10370,19 @@ export interface components {
              * @default true
              */
             secrets?: boolean;
+            /** @description The previews' own variables. By NAME, for the apps that have it or else for all; or by SERVICE/NAME. Others stay; null removes one. */
+            variables?: {
+                [key: string]: string | null;
+            };
+            /** @description Their own secrets, given like `variables`. */
+            secret_variables?: {
+                [key: string]: string | null;
+            };
+            /**
+             * @description Run workers and release commands also with the source's credentials.
+             * @default false
+             */
+            accept_credentials?: boolean;
             /**
              * @description Otherwise services get their smallest plan.
              * @default false
@@ -10337,15 +10402,25 @@ export interface components {
             hours?: number;
             /** @description May set commit statuses on the git host. Without one, the app's access token is tried. */
             token?: string;
+            /** @description The only variables that a fork or a bot gets unless it is trusted, as NAME or SERVICE/NAME. */
+            fork_variables?: string[];
         };
         /** @enum {string} */
         PreviewStateEnum: "needs_permission" | "waiting" | "deploying" | "ready" | "failed" | "removing" | "removed";
+        /** @description A variable that previews get in place of their source's. */
+        PreviewVariable: {
+            name: string;
+            /** @description Null for a secret. */
+            value: string | null;
+        };
         /** @description The settings of an environment's previews, and its pull requests. */
         Previews: {
             enabled: boolean;
             limit: number;
             hours: number;
             readonly options: components["schemas"]["PreviewOptions"];
+            readonly variables: components["schemas"]["PreviewVariable"][];
+            fork_variables: string[];
             /** @description Return whether a token for commit statuses is stored. */
             readonly has_token: boolean;
             /** @description Return where the git host sends the events of pull requests. */
@@ -11830,6 +11905,16 @@ export interface components {
             source_plan: string;
             plan: string;
             has_data: boolean;
+            /** @description Its data can be chosen. */
+            has_backup: boolean;
+            /** @description It gets its data only by `data_of`. */
+            is_queue: boolean;
+            /** @description The names of its source's. */
+            kept_variables: string[];
+            /** @description Those of them that may open the source's accounts elsewhere. */
+            credentials: string[];
+            /** @description What does not run because of them. */
+            held: string[];
             url: string;
             notes: string[];
         };
@@ -16921,6 +17006,45 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A refusal, with a stable code. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    environments_accept_credentials: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The same key with the same body replays the first response, for 24 hours. */
+                "Idempotency-Key"?: string;
+                /** @description The ETag of this resource or, for an action, of its parent resource. If the ETag has changed, the response is 412. */
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Operation"];
+                };
             };
             /** @description A refusal, with a stable code. */
             default: {

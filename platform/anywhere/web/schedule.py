@@ -41,6 +41,7 @@ BEAT_SCHEDULE = {
     "sweep-previews": {"task": "previews.sweep", "schedule": Every(5.0)},
     "delete-unused-uploads": {"task": "builds.delete_unused_uploads", "schedule": Every(600.0)},
     "sweep-backups": {"task": "backups.sweep", "schedule": Every(15.0)},
+    "start-held-work": {"task": "projects.start_held_work", "schedule": Every(15.0)},
     "detach-copies": {"task": "projects.detach_copies", "schedule": Every(600.0)},
     "expire-approvals": {"task": "approvals.expire", "schedule": Every(60.0)},
     "reapply-share-limits": {"task": "sharing.reapply_limits", "schedule": Every(60.0)},

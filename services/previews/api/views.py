@@ -11,9 +11,10 @@ from rest_framework.response import Response
 
 from anywhere.accounts import access
 from anywhere.lib.api.views import ApiRequest, ApiView
+from anywhere.operations import backlog
 from services.builds.api.serializers import PushSecretIn, PushSecretOut
 from services.builds.api.views import signed_event
-from services.previews import actions, operations, selectors
+from services.previews import actions, selectors, tasks
 from services.previews.api import serializers as shapes
 from services.previews.models import PreviewSettings
 from services.previews.rules import events
@@ -65,12 +66,12 @@ class PreviewWebhook(ApiView):
         pull_request = events.pull_request(request.headers, signed_event(request, row.secret if row else ""))
         preview = actions.notice(row, pull_request) if row and pull_request else None
         if preview:
-            operations.take_step(preview.pk)  # the sweep tells the git host, which waits for this response now
+            backlog.add(tasks.advance_preview, [(preview.organization_id, preview.pk)])
         return self.show(shapes.PreviewReceiptOut, {"preview": preview and preview.pk})
 
 
 class AllowPreview(ApiView):
-    """The permission for a pull request from a fork."""
+    """The permission for a pull request from a fork or a bot."""
 
     has_etag = False  # the body names the commit that was seen
 

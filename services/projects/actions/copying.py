@@ -23,7 +23,8 @@ from services.core.models import Service, Volume
 from services.projects import errors
 from services.projects.actions.parents import request_parent
 from services.projects.actions.requests import create_environment
-from services.projects.models import Environment
+from services.projects.models import CopiedApp, Environment
+from services.projects.rules import copied_variables
 from services.projects.selectors import environment_plans
 from services.projects.selectors import project_details as projects
 from services.projects.selectors.environment_plans import CopyOptions, ServiceCopy
@@ -78,6 +79,10 @@ def _install(copy: ServiceCopy, user: User, target: Environment) -> Service:
     except UserFault as refusal:
         refusal.detail, refusal.fields = f"{source.name} cannot be copied. {refusal.detail}", {}
         raise
+    if copy.variables:
+        app = CopiedApp(service=service, credentials=copy.variables.unaccepted)
+        app.given, app.held = copied_variables.digests(copy.variables.variables), copy.held or None
+        app.save()
     if source.stack:
         service.stack, service.member = succession.stack_beside(source, service), source.member
         service.save(update_fields=["stack", "member"])
@@ -92,5 +97,7 @@ def _install(copy: ServiceCopy, user: User, target: Environment) -> Service:
     what = "its data" if copy.fork else "its settings"
     twins.note_transfer(source, cluster, f"Send {what} to {cluster.name}", [describe_hooks])
     detail = {"environment": target.reference, "data": bool(copy.fork), "scrub": target.pending_scrubs.get(source.name)}
+    if copy.variables and copy.variables.is_accepted and copy.variables.credentials:
+        detail["accepted"] = ", ".join(copy.variables.credentials)
     write_audit(source.organization, user, "service.copy_to_environment", source, detail)
     return service

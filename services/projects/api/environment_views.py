@@ -9,12 +9,14 @@ from rest_framework.response import Response
 
 from anywhere.accounts.access import found
 from anywhere.clusters.access import get_cluster_by_name
+from anywhere.lib.api.serializers import EmptyIn
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.operations.api.serializers import OperationOut
 from services.projects import errors
 from services.projects.access import get_environment
-from services.projects.actions import copying, promoting, removing
+from services.projects.actions import copying, holds, promoting, removing
 from services.projects.api import environment_serializers as shapes
+from services.projects.rules import copied_values, copied_variables, held_work
 from services.projects.selectors import environment_plans
 from services.projects.selectors import project_details as projects
 
@@ -34,16 +36,36 @@ class CopyEnvironment(ApiView):
         cluster = get_cluster_by_name(source.project.organization, body.pop("cluster") or str(source.cluster_id))
         act = copying.rehearse_copy if body.pop("dry_run") else copying.request_copy
         name, namespace = body.pop("name"), body.pop("namespace")
+        body["variables"] = copied_variables.given(body["variables"], body.pop("secret_variables"))
         copy = act(source, request.user, name, cluster, namespace, environment_plans.CopyOptions(**body))
         services = [
             {
                 "name": service.name, "package": service.package.title, "source_plan": one.source.plan,
                 "plan": service.plan, "has_data": bool(one.fork), "url": projects.url_of(service), "notes": one.notes,
+                "has_backup": one.has_backup, "is_queue": copied_values.is_queue(one.source.version.definition),
+                "kept_variables": one.variables.kept if one.variables else (), "held": held_work.titles(one.held),
+                "credentials": one.variables.credentials if one.variables else (),
             }
             for one, service in copy.services
         ]  # fmt: skip
         shown = {"namespace": copy.environment.namespace, "services": services, "operation": copy.operation}
         return self.show(shapes.EnvironmentCopyOut, shown, status=202 if copy.operation else 200)
+
+
+class AcceptCredentials(ApiView):
+    """The permission for a copy to work with its source's credentials."""
+
+    @extend_schema(
+        operation_id="environments_accept_credentials",
+        tags=["environments"],
+        request=EmptyIn,
+        responses={202: OperationOut},
+    )
+    def post(self, request: ApiRequest, id: UUID) -> Response:
+        """Return the operation that starts the workers and release commands which the copy holds back."""
+        environment = get_environment(request.user, id, to="change")
+        self.read(EmptyIn)
+        return self.accepted(OperationOut(holds.accept_credentials(environment, request.user)).data)
 
 
 class PromoteEnvironment(ApiView):

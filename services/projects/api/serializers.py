@@ -81,10 +81,21 @@ class EnvironmentServiceOut(Out):
         return package_reference(service["row"].package)
 
 
+class HeldWorkOut(Out):
+    """What an app of a copy does not run until its source's credentials are replaced or accepted."""
+
+    service = serializers.CharField()
+    credentials = serializers.ListField(
+        child=serializers.CharField(), help_text="Empty when the work is about to start."
+    )
+    work = serializers.ListField(child=serializers.CharField())
+
+
 class EnvironmentDetailOut(EnvironmentOut):
     """An environment with its services."""
 
     services = EnvironmentServiceOut(many=True)
+    held = HeldWorkOut(many=True)
 
 
 class ProjectAppOut(Out):

@@ -11,6 +11,7 @@ urlpatterns = [
     path("projects/<uuid:id>/environments/", views.ProjectEnvironments.as_view()),
     path("environments/<uuid:id>/", views.EnvironmentDetail.as_view()),
     path("environments/<uuid:id>/copy/", environment_views.CopyEnvironment.as_view()),
+    path("environments/<uuid:id>/accept-credentials/", environment_views.AcceptCredentials.as_view()),
     path("environments/<uuid:id>/promote/", environment_views.PromoteEnvironment.as_view()),
     path("environments/<uuid:id>/remove/", environment_views.RemoveEnvironment.as_view()),
 ]

@@ -10,8 +10,10 @@ from typing import Any
 from catalog.rules.values import find, put
 from services.core.rules.network.binding_names import is_binding_of, qualified
 from services.core.rules.values import logins
-from services.core.rules.values.edits import patched
+from services.core.rules.values.edits import is_removed, patched
 
+_QUEUE_BINDINGS = ("kafka", "nats", "rabbitmq", "redis")
+_QUEUE_KEYWORDS = {"queue", "message queue", "message broker"}
 _HOST = re.compile(r"(?<![a-z0-9-])([a-z0-9-]+)\.([a-z0-9-]+)(?=\.svc\b|[^a-z0-9.-]|$)")
 
 
@@ -90,3 +92,17 @@ def without_runs(definition: Mapping[str, Any], values: Mapping[str, Any]) -> di
     if path := runs.get("commands") or runs.get("cron"):
         values = patched(values, put({}, path, None)) if find(values, path) else values
     return {**values, **({"runOnChange": "never"} if "cron" in runs else {})}
+
+
+def is_queue(definition: Mapping[str, Any]) -> bool:
+    """Return whether a package's data may be jobs that wait for a worker, by its binding's type or its keywords."""
+    has_keyword = _QUEUE_KEYWORDS & set(definition.get("keywords") or ())
+    return bool(has_keyword) or find(definition, "binding.type") in _QUEUE_BINDINGS
+
+
+def with_patch(
+    values: Mapping[str, Any], secrets: Mapping[str, str], patch: Mapping[str, Any]
+) -> tuple[dict[str, Any], dict[str, str]]:
+    """Return the values with a merge patch, and the secrets that it neither removes nor replaces."""
+    kept = {path: text for path, text in secrets.items() if not is_removed(patch, path) and find(patch, path) is None}
+    return patched(values, patch), kept

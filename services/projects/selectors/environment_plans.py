@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from graphlib import CycleError, TopologicalSorter
 from itertools import product
 from typing import Any
@@ -13,7 +13,7 @@ from anywhere.kubernetes.objects import mapping_at
 from catalog.models import Version
 from catalog.rules.definition import is_application
 from catalog.rules.schema import generated_secrets
-from catalog.rules.values import find, insert_secrets, is_masked, put
+from catalog.rules.values import find, insert_secrets, is_masked, path_of, put
 from services.backups import restore_plans
 from services.backups import selectors as backups
 from services.backups.models import RepositoryMethod
@@ -28,8 +28,10 @@ from services.core.rules.values.edits import patched
 from services.core.selectors import bindings, effective_values, service_details
 from services.projects import errors
 from services.projects.models import Environment
-from services.projects.rules import copied_values
+from services.projects.rules import copied_values, copied_variables, held_work
 from services.projects.rules.connections import reached
+from services.projects.rules.copied_variables import Variables
+from services.projects.selectors import copied_apps
 from services.projects.selectors import project_details as projects
 
 GIT_LOGIN = ("source.git.token", "source.git.sshKey")  # only the step that fetches the source gets these
@@ -37,31 +39,70 @@ GIT_LOGIN = ("source.git.token", "source.git.sshKey")  # only the step that fetc
 
 @dataclass(frozen=True)
 class CopyOptions:
-    """What a copy gets. `patches` are merge patches of values, by the name of the service.
+    """What a copy gets. `variables` are its own, and `patches` are merge patches of values, by the service's name.
 
-    Unless it `is_trusted`, it gets no git login, with which its submodules could read other repositories.
+    Unless it `is_trusted`, it gets no shared service, and of variables and secrets only the `chosen_variables`.
     """
 
     data: bool = False
+    data_of: Sequence[str] = ()
+    empty: Sequence[str] = ()
     scrub: Mapping[str, str] = field(default_factory=dict)
     share: Sequence[str] = ()
     secrets: bool = True
+    accept_credentials: bool = False
     keep_plans: bool = False
+    variables: Variables = field(default_factory=dict)
     is_trusted: bool = True
+    chosen_variables: Sequence[str] = ()
+    has_git_login: bool = True
     patches: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
+
+    @property
+    def has_data(self) -> bool:
+        """Return whether any service may start from its backups."""
+        return self.data or bool(self.data_of)
+
+    def wants_data_of(self, service: Service) -> bool:
+        """Return whether a service starts from its backups, if it has any. A queue does so only if it is named."""
+        is_default = self.data and not copied_values.is_queue(service.version.definition)
+        return service.name in self.data_of or (is_default and service.name not in self.empty)
+
+
+@dataclass(frozen=True)
+class VariablesPlan:
+    """The variables of a copied app, with the names of those that it keeps, and of the credentials among them."""
+
+    variables: Variables = field(default_factory=dict)
+    kept: Sequence[str] = ()
+    credentials: Sequence[str] = ()
+    is_accepted: bool = False
+
+    @property
+    def unaccepted(self) -> list[str]:
+        """Return the credentials that hold its work back."""
+        return [] if self.is_accepted else list(self.credentials)
+
+    @property
+    def own(self) -> list[str]:
+        """Return the names of the variables that it does not have from its source."""
+        return sorted(self.variables.keys() - set(self.kept))
 
 
 @dataclass(frozen=True)
 class ServiceCopy:
-    """What is installed for a service. With `fork` it starts from backups."""
+    """What is installed for a service. With `fork` it starts from backups. Only an app has `variables`."""
 
     source: Service
     version: Version
     plan: str
-    values: Mapping[str, Any]
+    values: Mapping[str, Any] = field(repr=False)
     secrets: Mapping[str, str] = field(repr=False)
     fork: restore_plans.RestorePlan | None
-    notes: Sequence[str]
+    has_backup: bool
+    variables: VariablesPlan | None = None
+    held: held_work.HeldWork = field(default_factory=held_work.HeldWork, repr=False)
+    notes: Sequence[str] = ()
 
 
 def copied_services(source: Environment, share: Sequence[str] = ()) -> tuple[list[Service], list[Service]]:
@@ -108,14 +149,25 @@ def plan_copy(source: Environment, cluster: Cluster, namespace: str, options: Co
             raise errors.not_shareable(other.name, service.name, reason)
     urls = {url: _url_of_copy(one, cluster, namespace) for one in services if (url := projects.url_of(one))}
     relocation = copied_values.Relocation(namespace, list(map(_original, services)), list(map(_original, shared)), urls)
-    planned = [_plan_service(one, cluster, relocation, options) for one in services]
-    if options.data and not any(one.fork for one in planned):
+    planned = _with_variables([_plan_service(one, cluster, relocation, options) for one in services], options)
+    _check_data(source, planned, options)
+    return [replace(copy, notes=list(_notes(copy, cluster, options))) for copy in planned]
+
+
+def _check_data(source: Environment, planned: Sequence[ServiceCopy], options: CopyOptions) -> None:
+    known = [copy.source.name for copy in planned]
+    for option, named in (("data_of", options.data_of), ("empty", options.empty)):
+        for name in set(named) - set(known):
+            raise errors.unknown_service(option, name, known)
+    for copy in planned:
+        if copy.source.name in options.data_of and not copy.has_backup:
+            raise errors.no_backup_of(copy.source.name)
+    if options.data and not any(copy.has_backup for copy in planned):
         raise errors.no_backups(source.reference)
     # An app would serve before its scrub.
     scrubbable = [one.source.name for one in planned if one.fork and not projects.is_app(one.source)]
     for name in options.scrub.keys() - scrubbable:
         raise errors.unknown_service("scrub", name, scrubbable)
-    return planned
 
 
 def _original(service: Service) -> copied_values.Original:
@@ -140,8 +192,8 @@ def _gateway(source: Service, cluster: Cluster) -> str:
 def _plan_service(
     source: Service, cluster: Cluster, relocation: copied_values.Relocation, options: CopyOptions
 ) -> ServiceCopy:
-    has_backup = options.data and backups.backups_of(source).exists()
-    fork = restore_plans.plan(source, cluster, None) if has_backup else None
+    has_backup = backups.backups_of(source).exists()
+    fork = restore_plans.plan(source, cluster, None) if has_backup and options.wants_data_of(source) else None
     # Data needs the server and the values of its time. An app's files go with today's code.
     state, version = (fork.state, fork.version) if fork and not projects.is_app(source) else (source, source.version)
     methods = {backup.repository.method for backup in fork.backups} if fork else set()
@@ -151,19 +203,59 @@ def _plan_service(
         plan, values = _smallest(state, version, values, has_data=bool(fork))
     has_old_passwords = RepositoryMethod.VOLUMES in methods and "users" not in version.definition
     generated = dict(generated_secrets(version.schema)).keys()
-    keys = generated if options.data and is_application(version.definition) else ()  # they decrypt its copied database
+    # They decrypt its copied database.
+    keys = generated if options.has_data and is_application(version.definition) else ()
     renewed = () if has_old_passwords or keys else generated
     given = {path: text for path, text in (state.secrets or {}).items() if path not in renewed}
-    login = GIT_LOGIN if options.is_trusted else ()
-    secrets = {path: text for path, text in given.items() if options.secrets or path in (*login, *keys)}
+    if held := copied_apps.holding().filter(service=source).first():  # a copy of a copy decides that anew
+        starting = held_work.starting(copied_apps.whole_values(source), held.held)
+        values, given = copied_values.with_patch(values, given, starting)
+
+    def is_kept(path: str) -> bool:
+        if path in GIT_LOGIN:
+            return options.has_git_login
+        is_variable = _has_variables(source) and path.partition(".")[0] in copied_variables.TABLES
+        return path in keys or (options.secrets and (options.is_trusted or is_variable))
+
+    secrets = {path: relocation.text(text, source.namespace) for path, text in given.items() if is_kept(path)}
     values = insert_secrets(values, {path: "" for path in given.keys() - secrets if is_masked(find(values, path))})
     values = relocation.values(copied_values.without_runs(version.definition, values), source.namespace)
     values = _with_own_domain(source, values, cluster, relocation.namespace)
-    return ServiceCopy(
-        source, version, plan, patched(values, options.patches.get(source.name, {})),
-        {path: relocation.text(text, source.namespace) for path, text in secrets.items()}, fork,
-        list(_notes(source, cluster, fork, sorted(secrets.keys() - GIT_LOGIN), options)),
-    )  # fmt: skip
+    values = patched(values, options.patches.get(source.name, {}))
+    return ServiceCopy(source, version, plan, values, secrets, fork, has_backup)
+
+
+def _has_variables(service: Service) -> bool:
+    return (
+        projects.is_app(service) and {copied_variables.PLAIN, copied_variables.SECRET} <= service.version.values.keys()
+    )
+
+
+def _with_variables(planned: Sequence[ServiceCopy], options: CopyOptions) -> list[ServiceCopy]:
+    """Return the plans with the variables of each app, and with its work held back if they have credentials."""
+    apps = [copy for copy in planned if _has_variables(copy.source)]
+    of_sources = {copy.source.name: copied_apps.variables_of(copy.source) for copy in apps}
+    for name in {name.partition("/")[0] for name in options.variables if "/" in name} - of_sources.keys():
+        raise errors.unknown_service("variables", name, of_sources)
+    return [_plan_variables(copy, of_sources, options) if copy in apps else copy for copy in planned]
+
+
+def _plan_variables(copy: ServiceCopy, of_sources: Mapping[str, Variables], options: CopyOptions) -> ServiceCopy:
+    app, version = copy.source.name, copy.version
+    present = copied_variables.read(copy.values, copy.secrets, dict(generated_secrets(version.schema)))
+    own = copied_variables.own_of(app, options.variables, of_sources, takes_new=not is_application(version.definition))
+    variables = {
+        name: variable
+        for name, variable in (present | own).items()
+        if options.is_trusted or name in options.chosen_variables or f"{app}/{name}" in options.chosen_variables
+    }
+    kept = {name: variable for name, variable in variables.items() if name not in own}
+    planned = VariablesPlan(variables, sorted(kept), copied_variables.credentials(kept), options.accept_credentials)
+    values, secrets = copied_values.with_patch(copy.values, copy.secrets, copied_variables.patch(present, variables))
+    whole = insert_secrets(effective_values.merged(version, copy.plan, values), secrets)
+    held = held_work.of_values(whole) if planned.unaccepted else held_work.HeldWork()
+    values, secrets = copied_values.with_patch(values, secrets, held_work.holding(whole, held))
+    return replace(copy, values=values, secrets=secrets, variables=planned, held=held)
 
 
 def _smallest(
@@ -188,26 +280,44 @@ def _with_own_domain(source: Service, values: dict[str, Any], cluster: Cluster, 
     return dict(patched(values, domains.patch(paths, source.name, {"host": host, **route}, values)))
 
 
-def _notes(
-    source: Service, cluster: Cluster, fork: restore_plans.RestorePlan | None, secrets: list[str], options: CopyOptions
-) -> Iterator[str]:
-    runs = source.version.definition.get("runs") or {}
-    if options.data and not fork and source.objects_seen.get("claims"):
-        yield "It has no backup, so it starts empty."
-    if fork:
+def _notes(copy: ServiceCopy, cluster: Cluster, options: CopyOptions) -> Iterator[str]:
+    source, runs = copy.source, copy.source.version.definition.get("runs") or {}
+    if copy.fork:
         yield (
             "Its data is scrubbed before any app starts."
             if source.name in options.scrub
             else "Its data is not scrubbed."
         )
-    if secrets:
+    elif options.data and source.name not in options.empty:
+        if copy.has_backup:
+            yield "It starts empty, since workers would repeat the jobs in a queue. Choose it by name to copy its data."
+        elif source.objects_seen.get("claims"):
+            yield "It has no backup, so it starts empty."
+    listed = (
+        copied_variables.read({}, copy.secrets, dict(generated_secrets(copy.version.schema))) if copy.variables else {}
+    )
+    variable_paths = {path_of((variable.table, name)) for name, variable in listed.items()}
+    if secrets := sorted(copy.secrets.keys() - GIT_LOGIN - variable_paths):
         yield f"It keeps {', '.join(secrets)}. Change each that leads to the original's data or accounts."
+    if copy.variables:
+        yield from _variable_notes(copy.variables, copy.held)
     if any(find(source.values, runs[key]) for key in runs.keys() & {"cron", "commands"}):
         yield "Its schedules are left out."
     replacements = restore_plans.replacements(source, source, cluster)
     yield from (replaced.reason for replaced in replacements if find(replaced.patch, replaced.path))
     if projects.url_of(source) and not cluster.app_domain:
         yield f"{cluster.name} has no domain for apps, so it opens only through the portal."
+
+
+def _variable_notes(planned: VariablesPlan, held: held_work.HeldWork) -> Iterator[str]:
+    if planned.kept:
+        yield f"It keeps these variables: {', '.join(planned.kept)}."
+    if planned.own:
+        yield f"It gets its own {', '.join(planned.own)}."
+    if planned.credentials:
+        yield f"These may open the original's accounts elsewhere: {', '.join(planned.credentials)}."
+    if held:
+        yield f"Held back until those are replaced or accepted: {', '.join(held_work.titles(held))}."
 
 
 @dataclass(frozen=True)

@@ -22,6 +22,7 @@ from services.core.selectors import bindings
 from services.core.selectors.effective_values import merged_values
 from services.projects.models import NAME_LIMIT, Environment, Project
 from services.projects.rules import connections
+from services.projects.selectors.copied_apps import holds_in
 
 MOST_EXAMINED, MOST_SUGGESTED = 500, 20
 TROUBLES = (Verdict.FAILED, Verdict.DEGRADED)  # of a service in another namespace, these count for the environment
@@ -177,7 +178,8 @@ def with_services(environment: Environment, *, is_limited: bool = False) -> dict
         for one, bound in graph.items()
     ]  # fmt: skip
     inside = sum(not one["is_outside"] for one in services)
-    return {"row": environment, "verdict": verdict, "service_count": inside, "services": services}
+    held = holds_in(environment)
+    return {"row": environment, "verdict": verdict, "service_count": inside, "services": services, "held": held}
 
 
 def app_versions() -> QuerySet[Version]:

@@ -244,6 +244,7 @@ commands:
   admin sign-up withdraw: [admin_sign_up_withdraw]
   admin status: [status_show]
   support ask: [support_ask]
+  environments accept-credentials: [environments_accept_credentials]
   environments copy: [environments_copy]
   environments create: [environments_create]
   environments forget: [environments_forget]

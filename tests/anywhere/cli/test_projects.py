@@ -138,6 +138,27 @@ def test_a_copy_is_planned_promoted_and_removed(aw: CommandLine):
     assert aw.json("services", "list", "--namespace", "shop-trial") == []
 
 
+def test_a_copy_takes_variables_of_its_own_or_holds_its_workers_back(aw: CommandLine, folder: Path):
+    values = {"image": {"repository": "till", "tag": "1"}, "secrets": {"PAY": "live-key", "SMS": "live-sms"}}
+    values["workers"] = [{"name": "charge", "replicas": 1, "command": "work"}]
+    (folder / "values.yaml").write_text(json.dumps(values))
+    (folder / "test.env").write_text("SMS=test-sms\n")
+    aw.run("projects", "create", "till")
+    aw.run("install", "webapp", "web", "--values", "values.yaml", "--project", "till", "--wait")
+    own = ("--env", "web/MODE=a/b=c", "--secrets-file", "test.env")
+    plan = aw.run("environments", "copy", "till", "own", *own, "--secret", "PAY", "--wait", stdin="test-key\n")
+    assert "its own MODE, PAY, SMS" in plan and "test-" not in plan and "Held back" not in plan
+    assert {"name": "MODE", "value": "a/b=c", "is_secret": False} in aw.json(
+        "env", "list", "web", "--environment", "till/own"
+    )
+    assert "typed" not in aw.run("environments", "copy", "till", "x", "--secret", "PAY=typed", code=2)
+
+    assert "accept-credentials till/held" in aw.run("environments", "copy", "till", "held", *own, "--wait")
+    assert "holds back the worker charge: it has its source's PAY." in aw.run("environments", "show", "till/held")
+    aw.run("environments", "accept-credentials", "till/held", "--wait")
+    assert aw.json("environments", "show", "till/held")["held"] == []
+
+
 def test_an_offered_project_is_created_by_the_printed_command_and_deleted_without_its_services(aw: CommandLine):
     aw.run("install", "valkey", "notes", "--namespace", "blog", "--wait")
     aw.run("deploy", "blog", "--image", "blog:1", "--bind", "notes", "--domain", "blog.example.org", "--wait")
@@ -198,6 +219,12 @@ def test_previews_keep_the_settings_that_are_not_named_and_a_fork_waits(aw: Comm
     assert (second["limit"], second["hours"], second["has_token"]) == (2, 5, True)
     assert second["options"] == first["options"] | {"share": ["sessions"], "secrets": False}
     shown = aw.run("previews", "on", "site", "--share", "")
+    aw.run(
+        "previews", "on", "site", "--env", "A=1", "--env", "B=2", "--secret", "PAY", "--fork-variable", "B", stdin="pk"
+    )
+    third = aw.json("previews", "on", "site", "--unset", "A")
+    assert third["variables"] == [{"name": "B", "value": "2"}, {"name": "PAY", "value": None}]
+    assert third["fork_variables"] == ["B"]
     assert first["secret"] in shown and first["webhook_url"] in shown and "sessions" not in shown
 
     open_request_from_fork(first)

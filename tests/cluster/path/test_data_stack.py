@@ -268,7 +268,8 @@ def test_the_stack_is_restored_beside_itself_with_the_same_clicks(pipeline, aw, 
     wait_for(lambda: aw.json("backups", "list", "shop-catalog")["results"], "the catalog has a backup", 400)
     wait_for(lambda: aw.health("shop-catalog")["verdict"] == "healthy", "the catalog has restarted", 120)
     aw.run("projects", "create", "shop", "--cluster", "real")
-    aw.run("environments", "copy", "shop/production", "copy", "--data", "--wait", "--timeout", "1100", seconds=1160)
+    data = ("--data", "--data-of", "shop-kafka")
+    aw.run("environments", "copy", "shop/production", "copy", *data, "--wait", "--timeout", "1100", seconds=1160)
 
     consume = "kafka console-consumer --topic clicks --from-beginning --timeout-ms 20000\n"
     printed = aw.run("console", "shop-kafka", "--namespace", COPY, stdin=consume)

@@ -33,6 +33,7 @@ class People(BaseHTTPRequestHandler):
 HTTPServer(("", int(os.environ["PORT"])), People).serve_forever()
 """
 FILES = {"app.py": APP, "Procfile": "web: python app.py\n", "requirements.txt": "psycopg2-binary\n", "version": "v1"}
+WORK = {"workers": [{"name": "charge", "replicas": 1, "command": "sleep 86400"}], "release": {"command": "true"}}
 
 
 class Team:
@@ -47,7 +48,7 @@ class Team:
         values = {
             "source": {"git": {"url": f"{gitea.address}/{REPOSITORY}.git", "token": gitea.tokens["acme"]}},
             "bindings": {"database": f"{name}-db-binding"}, "secrets": {"API_KEY": "real-key"},
-            "networkPolicy": {"clients": "anywhere"}, "sleep": {"idleSeconds": 20},
+            "networkPolicy": {"clients": "anywhere"}, "sleep": {"idleSeconds": 20}, **WORK,
         }  # fmt: skip
         app = {"package": "webapp", "name": "web", "cluster": "real", "namespace": name, "use_app_domain": True}
         aw.run("operations", "watch", api.call("POST", "organizations/home/services/", {**app, "values": values})["id"])
@@ -177,6 +178,12 @@ def test_a_copy_is_scrubbed_before_its_app_starts_and_its_image_is_promoted(team
     assert [trace for trace in traces if trace in objects] == []
     keys = {item.get("data", {}).get("restore-key") or "" for item in yaml.safe_load(objects)["items"]}
     assert keys == {""}, "the entry may stay, but without the key"
+    workers = ("-n", staging, "get", "deployment", "web-worker-charge", "-o")
+    assert kubectl(*workers, "jsonpath={.spec.replicas}") == "0", "it has production's key"
+    own_key = ("--secret", "API_KEY", "--environment", f"{team.name}/staging", "--wait")
+    aw.run("env", "set", "web", *own_key, stdin="test-key", seconds=300)
+    aw.wait_for(lambda: kubectl(*workers, "jsonpath={.status.readyReplicas}") == "1", 180, "the worker starts")
+    assert team.ask(f"http://web-{staging}.apps.test") == "v1 test-key 3"
     team.gitea.commit(REPOSITORY, {"version": "v5"})
     aw.run("deploy", "web", "--project", team.name, "--environment", "staging", "--wait", seconds=300)
     team.gitea.commit(REPOSITORY, {"version": "untested"})

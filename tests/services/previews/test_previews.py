@@ -4,19 +4,23 @@ from __future__ import annotations
 
 import hmac
 import json
+from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 
 import pytest
+from django.db import connection, transaction
 from django.utils import timezone
 
 from services.core.models import Service
 from services.previews import operations
 from services.previews.models import Preview, PreviewSettings
+from services.projects.actions.requests import lock_projects
 from services.projects.models import Environment
 from tests.services.previews.events import FIRST, github_event
 from tests.services.projects.conftest import Shop
 from tests.support import factories
 from tests.support.receivers import hook
+from tests.support.waiting import PATIENCE
 
 pytestmark = [pytest.mark.ci, pytest.mark.django_db(transaction=True)]
 SECOND = "b" * 40
@@ -65,7 +69,7 @@ def test_a_pull_request_has_a_preview_until_it_is_closed_or_expires(host):
     assert host.send().status_code == 400
     shop.call("put", host.address, {"enabled": True, "limit": 1, "token": "token-for-statuses"})
     assert host.send(secret="wrong").status_code == 400
-    assert host.send(repository="acme/other").json() == {"preview": None}
+    assert host.send(repository="acme/other", repository_id=2).json() == {"preview": None}
     host.send()
     assert host.settle() == {7: "ready"}
     web = shop.service("shop-pr-7", "web")
@@ -125,6 +129,7 @@ def test_a_fork_runs_only_an_allowed_commit_and_gets_no_secrets_unless_it_is_tru
     assert host.settle() == {7: "ready"}
     db, web = (shop.service("shop-pr-7", name) for name in ("db", "web"))
     assert (list(web.secrets or ()), db.origins) == ([], [])
+    assert web.values["env"] == {"ANYWHERE_COMMIT": FIRST, "ANYWHERE_PULL_REQUEST": "7"}
 
     host.send(is_fork=True, commit=SECOND, minute=2)
     assert (host.settle(), web.builds.count()) == ({7: "needs_permission"}, 1)
@@ -139,3 +144,113 @@ def test_a_fork_runs_only_an_allowed_commit_and_gets_no_secrets_unless_it_is_tru
     assert "403" in shop.call("get", host.address)["results"][0]["report_problem"]
     shop.call("put", host.address, {"enabled": False})
     assert (host.settle(), Environment.objects.count()) == ({}, 1)
+
+
+def test_a_bot_waits_and_gets_only_the_chosen_variables(host):
+    shop = host.shop
+    shop.change_web({"env": {"MAILGUN_KEY": "key-3c9a71e5b0d4", "THEME": "dark"}})
+    own = {"secret_variables": {"API_KEY": "sandbox", "OTHER": "for members"}}
+    shop.call("put", host.address, {"enabled": True, "fork_variables": ["THEME", "web/API_KEY"], **own})
+    allow = f"previews/{host.send(author='dependabot[bot]').json()['preview']}/allow/"
+    assert (host.settle(), Environment.objects.count()) == ({7: "needs_permission"}, 1)
+    assert len(shop.call("get", f"{shop.org}overview/")["waiting"]) == 1
+    shop.call("post", allow, {"commit": FIRST})
+    assert host.settle() == {7: "ready"}
+    web = shop.service("shop-pr-7", "web")
+    assert web.values["env"].keys() == {"THEME", "ANYWHERE_COMMIT", "ANYWHERE_PULL_REQUEST"}
+    assert web.secrets == {"secrets.API_KEY": "sandbox", "source.git.token": "token-of-the-repository"}
+
+    host.send(commit=SECOND, minute=1)  # the author is not named again
+    assert host.settle() == {7: "needs_permission"}
+    shop.call("post", allow, {"commit": SECOND})
+    assert host.settle() == {7: "ready"}
+    next_web = shop.service("shop-pr-7", "web")
+    assert (next_web.values["env"].keys(), next_web.secrets) == (web.values["env"].keys(), web.secrets)
+
+    shop.call("put", host.address, {"enabled": True, "fork_variables": []})
+    assert (host.settle(), list(shop.service("shop-pr-7", "web").secrets)) == ({7: "ready"}, ["source.git.token"])
+
+
+def test_a_commit_brings_the_variables_of_the_source_unless_they_were_changed_in_the_preview(host):
+    shop = host.shop
+    shop.add_work(env={"FOLLOWS": "old", "EDITED": "old", "GOES": "old", "UNSET": "old"})
+    shop.call("put", host.address, {"enabled": True})
+    host.send()
+    host.settle()
+
+    def workers_and_holds():
+        (preview,) = shop.call("get", host.address)["results"]
+        return shop.service("shop-pr-7", "web").values["workers"][0]["replicas"], preview["is_held"]
+
+    assert workers_and_holds() == (0, True)
+    own = {"secret_variables": {"API_KEY": "sandbox"}, "variables": {"MODE": "test", "SMTP_PASSWORD": "hunter22"}}
+    saved = shop.call("put", host.address, {"enabled": True, **own})
+    assert [tuple(one.values()) for one in saved["variables"]] == [
+        ("API_KEY", None), ("MODE", "test"), ("SMTP_PASSWORD", None),
+    ]  # fmt: skip
+    assert not any(text in str([saved, *PreviewSettings.objects.values()]) for text in ("sandbox", "hunter22"))
+    assert (host.settle(), workers_and_holds()) == ({7: "ready"}, (2, False))
+
+    shop.change_web({"env": {"EDITED": "mine", "UNSET": None}}, "shop-pr-7")
+    changed = {"FOLLOWS": "new", "EDITED": "new", "GOES": None, "UNSET": "new", "ADDED": "db.db.svc"}
+    shop.change_web({"env": changed, "secrets": {"API_KEY": "rotated", "SMS_KEY": "of-production"}})
+    shop.call("put", host.address, {"enabled": True, "variables": {"SMTP_PASSWORD": None}})
+    host.send(commit=SECOND, minute=1)
+    assert (host.settle(), workers_and_holds()) == ({7: "ready"}, (0, True))
+    web = shop.service("shop-pr-7", "web")
+    assert web.values["env"] == {
+        "FOLLOWS": "new", "EDITED": "mine", "ADDED": "db.shop-pr-7.svc", "MODE": "test",
+        "REPORTS": "db-read.shop-pr-7.svc:5432", "ANYWHERE_COMMIT": SECOND, "ANYWHERE_PULL_REQUEST": "7",
+    }  # fmt: skip
+    assert web.secrets["secrets.API_KEY"] == "sandbox" and "env.SMTP_PASSWORD" not in web.secrets
+
+    shop.call("post", f"environments/{Preview.objects.get().environment_id}/accept-credentials/")
+    host.settle()
+    host.send(commit="c" * 40, minute=2)
+    assert (host.settle(), workers_and_holds()) == ({7: "ready"}, (2, False))
+
+
+def test_a_preview_outlives_the_renaming_of_its_repository(host):
+    host.shop.call("put", host.address, {"enabled": True})
+    first = host.send().json()
+    host.settle()
+    assert host.send(repository="acme/store", commit=SECOND, minute=1).json() == first
+    assert host.settle() == {7: "ready"}
+    assert host.shop.service("shop-pr-7", "web").values["source"]["git"]["ref"] == SECOND
+    assert host.statuses.requests[-1].path == f"/api/v3/repos/acme/store/statuses/{SECOND}"
+    host.send(repository="acme/store", commit=SECOND, minute=2, state="closed")
+    assert (host.settle(), Environment.objects.count()) == ({}, 1)
+
+
+def test_a_status_is_repeated_after_a_conflict_and_each_one_is_ended(host):
+    def told_after(answer=201, **event):
+        host.statuses.requests.clear()
+        host.statuses.status = answer
+        if event:
+            host.send(is_fork=True, **event)
+        Preview.objects.update(due_at=timezone.now())
+        host.advance()
+        return host.told()
+
+    host.shop.call("put", host.address, {"enabled": True})
+    assert told_after(409, commit=FIRST) == told_after() == [("a", "pending")]
+    assert (told_after(), Preview.objects.get().report_problem) == ([], "")
+    assert told_after(commit=SECOND, minute=1) == [("a", "error"), ("b", "pending")]
+    assert told_after(409, commit=SECOND, minute=2, state="closed") == told_after() == [("b", "error")]
+    assert told_after(commit=SECOND, minute=3) == [("b", "pending")]
+    Preview.objects.update(expires_at=timezone.now())
+    assert (told_after(), told_after(), Preview.objects.count()) == ([("b", "error")], [], 0)
+
+
+def test_the_webhook_answers_while_another_copy_is_planned(host):
+    def send():
+        try:
+            return host.send().json()["preview"]
+        finally:
+            connection.close()
+
+    host.shop.call("put", host.address, {"enabled": True})
+    with ThreadPoolExecutor(1) as pool, transaction.atomic():
+        lock_projects(host.shop.organization)
+        assert pool.submit(send).result(PATIENCE)
+    assert Environment.objects.count() == 1

@@ -57,3 +57,32 @@ def test_a_status_goes_to_the_host_of_the_app(host, git_url, path, expected):
     url, body = statuses.request(host, git_url, path, statuses.CommitStatus(FIRST, "failed", "Anywhere", "https://a"))
     assert statuses.is_repository(git_url, path) and not statuses.is_repository(git_url, path[1:])
     assert (url, body["state"]) == (f"{expected}/statuses/{FIRST}", "failed" if host == "gitlab" else "failure")
+
+
+@pytest.mark.parametrize(
+    ("author", "ref", "is_bot"),
+    [
+        ("dependabot[bot]", "topic", True), ("renovate-bot", "topic", True), ("ann", "renovate/django-5.x", True),
+        ("project_14_bot_4ffca233d8298ea1", "topic", True), ("service_account_group_3_6018816a", "topic", True),
+        ("talbot", "topic", False), ("ann", "fix-renovate/config", False),
+    ],
+)  # fmt: skip
+def test_a_bot_is_known_by_its_name_or_its_branch(author, ref, is_bot):
+    attributes = {"iid": 3, "last_commit": {"id": FIRST}, "author_id": 5, "source_branch": ref}
+    of_gitlab = {
+        "object_kind": "merge_request",
+        "project": {"path_with_namespace": "a/b"},
+        "object_attributes": attributes,
+    }
+    events = (github_event(author=author, ref=ref), of_gitlab | {"user": {"id": 5, "username": author}})
+    assert [pull_request({}, event).is_bot for event in events] == [is_bot, is_bot]
+    labelled_by_bot = of_gitlab | {"user": {"id": 6, "username": "triage-bot"}}
+    assert pull_request({}, labelled_by_bot).is_bot == ref.startswith("renovate/")
+
+
+def test_gitlab_gets_a_cancellation_at_the_new_path_and_may_refuse_a_repetition():
+    status = statuses.CommitStatus(FIRST, statuses.CANCELLED, "Anywhere", "https://a")
+    url, body = statuses.request("gitlab", "https://h/git/a/old.git", "b/c/new", status, ["a/old"])
+    assert (url, body["state"]) == (f"https://h/git/api/v4/projects/b%2Fc%2Fnew/statuses/{FIRST}", "canceled")
+    assert statuses.is_taken(400, b'{"message":"Cannot transition status via :enqueue from :pending"}')
+    assert not statuses.is_taken(400, b'{"message":"name is invalid"}')

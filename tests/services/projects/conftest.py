@@ -81,6 +81,15 @@ class Shop:
     def service(self, namespace: str, name: str) -> Service:
         return Service.objects.get(namespace=namespace, name=name, state="present")
 
+    def change_web(self, values: Any, namespace: str = "shop") -> None:
+        self.call("patch", f"services/{self.service(namespace, 'web').pk}/", {"values": values})
+        assert self.work() == []
+
+    def add_work(self, **values: Any) -> None:
+        """Give web a release command, and the worker charge with two pods."""
+        workers = [{"name": "charge", "replicas": 2, "command": "work"}]
+        self.change_web({"workers": workers, "release": {"command": "migrate"}, **values})
+
     def back_up(self) -> None:
         backups.set_storage(self.organization, self.owner, STORAGE, is_moved=False)
         db = self.service("db", "db")

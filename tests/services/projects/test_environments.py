@@ -33,7 +33,7 @@ def test_a_copy_has_nothing_of_production_and_its_image_is_promoted(shop, practi
     assert [(one["name"], one["plan"], one["url"]) for one in plan["services"]] == [
         ("db", "small", ""), ("web", "small", "http://web-shop-staging.apps.test"),
     ]  # fmt: skip
-    assert "secrets.API_KEY" in plan["services"][1]["notes"][0] and API_KEY not in str(plan)
+    assert plan["services"][1]["credentials"] == ["API_KEY"] and API_KEY not in str(plan)
     assert (Environment.objects.count(), Service.objects.count()) == (1, 2)
 
     factories.defaults_for_new(shop.service("shop", "web"), env={"ONLY_IF_NEW": "yes"})

@@ -13,6 +13,11 @@ const previews = {
   limit: 5,
   hours: 72,
   options: defaultOptions,
+  variables: [
+    { name: 'PAY', value: null },
+    { name: 'MODE', value: 'test' },
+  ],
+  fork_variables: [],
   has_token: true,
   namespace_manifest: 'kind: ClusterRole',
   webhook_url: 'u',
@@ -66,7 +71,10 @@ test('a stack is one group, whose Open lists the web pages of its members', asyn
 test('a copy with data offers a scrub for each fork, and shows that it waits for approval', async () => {
   const planned = ({ body }: Call) => {
     const has_data = (body as { data: boolean }).data
-    return { namespace: 'n', services: [{ name: 'db', plan: 'small', has_data, notes: ['It keeps apiKey.'] }] }
+    return {
+      namespace: 'n',
+      services: [{ name: 'db', plan: 'small', has_data, credentials: [], notes: ['It keeps apiKey.'] }],
+    }
   }
   const rehearsals = answer('post', 'environments/production/copy/', planned)
   const { user } = renderAt('/o/tern/projects/shop?do=copy')
@@ -76,12 +84,46 @@ test('a copy with data offers a scrub for each fork, and shows that it waits for
   await user.type(await screen.findByLabelText(/^Scrub command for db/), 'wipe')
   await waitFor(() => expect(inDialog('Copy')).toBeEnabled())
   const request = { ...defaultOptions, name: 'testing', namespace: '', data: true, scrub: { db: 'wipe' } }
-  expect(rehearsals.at(-1)?.body).toEqual({ ...request, dry_run: true })
+  expect(rehearsals.at(-1)?.body).toEqual({ ...request, variables: {}, dry_run: true })
   const held = { ...problem('approval.required', 'It waits for approval', ''), approval: { page: '/held' } }
   const copies = answer('post', 'environments/production/copy/', held, 403)
   await user.click(inDialog('Copy'))
   expect(await screen.findByRole('link', { name: 'Open the request' })).toHaveAttribute('href', '/held')
-  expect(copies.map(({ body }) => body)).toEqual([request])
+  expect(copies.map(({ body }) => body)).toEqual([{ ...request, variables: {}, secret_variables: {} }])
+})
+
+test('a copy gets its own variables and the chosen data, and its plan gets no secret', async () => {
+  const planned = [
+    { name: 'db', has_backup: true, is_queue: false, credentials: [], notes: [] },
+    { name: 'jobs', has_backup: true, is_queue: true, credentials: [], notes: [] },
+    { name: 'web', credentials: ['PAY'], notes: [] },
+  ]
+  const calls = answer('post', 'environments/production/copy/', { namespace: 'n', services: planned })
+  const { user } = renderAt('/o/tern/projects/shop?do=copy')
+  await user.click(await button('Replace PAY'))
+  await user.type(screen.getByLabelText('PAY'), 'sandbox')
+  await user.type(screen.getByLabelText('New variable'), 'web/MODE=test{Enter}')
+  await user.click(screen.getByLabelText('web/MODE is secret'))
+  await user.click(screen.getByLabelText('Copy the data'))
+  await user.click(screen.getByLabelText('Data of db'))
+  await user.click(screen.getByLabelText('Data of jobs'))
+  await waitFor(() => expect(inDialog('Copy')).toBeEnabled())
+  expect(JSON.stringify(calls.map(({ body }) => body))).not.toContain('sandbox')
+  expect(await violations()).toEqual([])
+  await user.click(inDialog('Copy'))
+  const own = { variables: { 'web/MODE': 'test' }, secret_variables: { PAY: 'sandbox' } }
+  await waitFor(() => expect(calls.at(-1)?.body).toMatchObject({ ...own, data_of: ['jobs'], empty: ['db'] }))
+})
+
+test('a copy says what it holds back, and a member accepts the credentials', async () => {
+  const held = [{ service: 'web', credentials: ['PAY'], work: ['the worker mail'] }]
+  answer('get', 'environments/production/', { ...environment('production', { is_copy: true }), services, held })
+  const accepted = answer('post', 'environments/production/accept-credentials/', {}, 202)
+  const { user } = renderAt('/o/tern/projects/shop')
+  expect(await screen.findByRole('region', { name: 'Held work' })).toHaveTextContent(/PAY.*the worker mail/)
+  await user.click(await button('Accept the credentials'))
+  await user.click(await button('Accept and start'))
+  await waitFor(() => expect(accepted).toHaveLength(1))
 })
 
 test('Allow sends the commit that was shown, even if a newer one has arrived since', async () => {
@@ -96,13 +138,17 @@ test('Allow sends the commit that was shown, even if a newer one has arrived sin
   await waitFor(() => expect(allowed.map(({ body }) => body)).toEqual([{ commit: fork.commit, trusted: false }]))
 })
 
-test('saving the settings of previews keeps the stored token', async () => {
+test('saving the settings of previews keeps the stored token and secrets', async () => {
   answer('post', 'environments/production/copy/', { namespace: 'n', services: [] })
   const saved = answer('put', 'environments/production/previews/', previews)
   const { user } = renderAt('/o/tern/projects/shop?do=previews')
   await user.type(await screen.findByLabelText('Most previews at once'), '0')
+  await user.click(inDialog('Remove MODE'))
+  await user.type(screen.getByLabelText(/^Variables for forks/), 'THEME, web/PAY')
   await user.click(inDialog('Save'))
-  await waitFor(() => expect(saved[0]?.body).toEqual({ ...defaultOptions, enabled: true, limit: 50, hours: 72 }))
+  const variables = { variables: { MODE: null }, secret_variables: {}, fork_variables: ['THEME', 'web/PAY'] }
+  const settings = { ...defaultOptions, ...variables, enabled: true, limit: 50, hours: 72 }
+  await waitFor(() => expect(saved[0]?.body).toEqual(settings))
 })
 
 test('a viewer sees the graph, and no dialog opens for them', async () => {

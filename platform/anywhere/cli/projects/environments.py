@@ -11,7 +11,20 @@ from anywhere.cli.lib.environments import EnvironmentName, EnvironmentOrLinked, 
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout, Wait, WaitForEnd
 from anywhere.cli.projects import copy_options, views
-from anywhere.cli.projects.copy_options import CopyCluster, Data, KeepPlans, Scrubs, Secrets, Shares
+from anywhere.cli.projects.copy_options import (
+    AcceptCredentials,
+    CopyCluster,
+    Data,
+    DataOf,
+    Empty,
+    KeepPlans,
+    Scrubs,
+    Secret,
+    Secrets,
+    SecretsFile,
+    Shares,
+    Variables,
+)
 
 app = typer.Typer(no_args_is_help=True)
 NewNamespace = Annotated[str, typer.Option(help="Its namespace; by default PROJECT-NAME.")]
@@ -60,9 +73,15 @@ def copy(
     source: EnvironmentName,
     name: Annotated[str, typer.Argument(help="The name of the new environment.")],
     data: Data = None,
+    data_of: DataOf = None,
+    empty: Empty = None,
     scrub: Scrubs = None,
     share: Shares = None,
     secrets: Secrets = None,
+    env: Variables = None,
+    secret: Secret = "",
+    secrets_file: SecretsFile = "",
+    accept_credentials: AcceptCredentials = None,
     keep_plans: KeepPlans = None,
     cluster: CopyCluster = None,
     namespace: NewNamespace = "",
@@ -72,7 +91,11 @@ def copy(
 ) -> int:
     """Copy an environment, with smaller plans, new passwords and its own URLs."""
     client = connected()
-    body = copy_options.given(scrub, share, data=data, secrets=secrets, keep_plans=keep_plans, cluster=cluster)
+    body = copy_options.given(
+        scrub, share=share, data=data, data_of=data_of, empty=empty, secrets=secrets, keep_plans=keep_plans,
+        accept_credentials=accept_credentials, cluster=cluster,
+    )  # fmt: skip
+    body |= copy_options.own_variables(env, secret, secrets_file)
     original = environments.named(client, source)
     project = original["project"]["name"]
     name = name.removeprefix(f"{project}/")
@@ -86,6 +109,8 @@ def copy(
     if dry_run:
         return errors.DONE
     done = f"{project}/{name} is ready. See it: anywhere status {project}/{name}"
+    if any(one["held"] for one in plan["services"]):
+        done += f"\nIt holds work back. {views.how_to_start(f'{project}/{name}')}"
     return output.follow(client, plan["operation"], wait, timeout, done)
 
 
@@ -97,6 +122,15 @@ def _print_copies(services: list[dict[str, Any]]) -> None:
     ]  # fmt: skip
     output.table(("SERVICE", "PACKAGE", "PLAN", "DATA", "URL"), rows, "There is no service to copy.")
     views.print_notes(services)
+
+
+@app.command("accept-credentials")
+def accept_credentials(name: EnvironmentName, wait: Wait = False, timeout: Timeout = 3600) -> int:
+    """Start the workers and release commands that a copy holds back, with the credentials of its source."""
+    client = connected()
+    found = environments.named(client, name)
+    operation = client.post(f"environments/{found['id']}/accept-credentials/", {})
+    return output.follow(client, operation, wait, timeout, f"{reference(found)} holds nothing back any more.")
 
 
 @app.command("promote")

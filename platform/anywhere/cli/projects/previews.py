@@ -11,9 +11,23 @@ from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.environments import EnvironmentName, EnvironmentOrLinked, reference
 from anywhere.cli.lib.session import connected
 from anywhere.cli.projects import copy_options, views
-from anywhere.cli.projects.copy_options import CopyCluster, Data, KeepPlans, Scrubs, Secrets, Shares
+from anywhere.cli.projects.copy_options import (
+    AcceptCredentials,
+    CopyCluster,
+    Data,
+    DataOf,
+    Empty,
+    KeepPlans,
+    Scrubs,
+    Secret,
+    Secrets,
+    SecretsFile,
+    Shares,
+    Variables,
+)
 
 app = typer.Typer(no_args_is_help=True)
+NO_DATA: dict[str, Any] = {"data_of": [], "empty": [], "scrub": {}}
 NAMESPACES = "A removed preview leaves an empty namespace, unless you apply: anywhere previews manifest {}"
 EVENTS = (
     "“Pull requests” on GitHub, with the content type application/json; “Merge request events” on GitLab; "
@@ -36,11 +50,26 @@ def _save(client: Client, source: dict[str, Any], changes: dict[str, Any]) -> An
 def turn_on(
     source: EnvironmentOrLinked = "",
     data: Data = None,
+    data_of: DataOf = None,
+    empty: Empty = None,
     scrub: Scrubs = None,
     share: Shares = None,
     secrets: Secrets = None,
+    env: Variables = None,
+    secret: Secret = "",
+    secrets_file: SecretsFile = "",
+    accept_credentials: AcceptCredentials = None,
     keep_plans: KeepPlans = None,
     cluster: CopyCluster = None,
+    unset: Annotated[
+        list[str] | None, typer.Option(help="A variable or secret of their own that previews lose. Repeatable.")
+    ] = None,
+    fork_variable: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="[SERVICE/]NAME", help="A variable that forks and bots get; they get no other. Repeatable."
+        ),
+    ] = None,
     limit: Annotated[int | None, typer.Option(help="How many previews may exist; further requests wait.")] = None,
     hours: Annotated[int | None, typer.Option(help="Remove a preview so long after its last commit.")] = None,
     token_stdin: Annotated[
@@ -50,18 +79,27 @@ def turn_on(
 ) -> None:
     """Copy an environment for each pull request, and print the webhook for the git host.
 
-    Settings that are not named stay as they are. An empty --scrub, --share or --cluster resets that setting.
+    Settings that are not named stay as they are. An empty --data-of, --empty, --scrub, --share, --fork-variable or
+    --cluster resets that setting.
     """
+    if token_stdin and secret:
+        detail = "Standard input has either the token or a secret. Use --secrets-file, or run the command twice."
+        raise errors.CliError("Too many inputs", detail, errors.USAGE)
     client = connected()
     changes = copy_options.given(
-        scrub, share, data=data, secrets=secrets, keep_plans=keep_plans, cluster=cluster, limit=limit, hours=hours,
+        scrub, share=share, data=data, data_of=data_of, empty=empty, secrets=secrets, keep_plans=keep_plans,
+        accept_credentials=accept_credentials, fork_variables=fork_variable, cluster=cluster, limit=limit, hours=hours,
         token=files.read_password() if token_stdin else None,
     )  # fmt: skip
+    changes |= copy_options.own_variables(env, secret, secrets_file)
+    if unset:
+        changes["variables"] = dict.fromkeys(unset) | changes.get("variables", {})
     found = environments.named(client, source)
-    state = _save(client, found, ({"scrub": {}} if data is False else {}) | changes | {"enabled": True})
+    state = _save(client, found, (NO_DATA if data is False else {}) | changes | {"enabled": True})
     if not output.options.json:  # before the secret, which may need an approval of its own
         output.out.print(f"Previews of {reference(found)} are on. {_settings(state)}", soft_wrap=True)
-        copy = {**state["options"], "name": f"pr-{found['id'][:8]}", "dry_run": True}
+        own = {variable["name"]: "stored" for variable in state["variables"]}  # a plan needs only their names
+        copy = {**state["options"], "variables": own, "name": f"pr-{found['id'][:8]}", "dry_run": True}
         views.print_notes(client.post(f"environments/{found['id']}/copy/", copy)["services"])
     state |= client.post(f"{_address(found)}secret/", {"renew": renew_secret})
     webhook = f"URL: {state['webhook_url']}\nSecret: {state['secret']}\nEvents: {EVENTS}"
@@ -71,13 +109,18 @@ def turn_on(
 def _settings(state: dict[str, Any]) -> str:
     options = state["options"]
     gets = [
-        "with data" if options["data"] else "without data",
+        *(f"{name} with its data" for name in options["data_of"]),
+        "with data" if options["data"] else "otherwise empty" if options["data_of"] else "without data",
+        *(f"{name} empty" for name in options["empty"]),
         *(f"{name} scrubbed" for name in options["scrub"]),
         *(f"{name} shared" for name in options["share"]),
         "with secrets" if options["secrets"] else "without secrets",
+        *(["with the source's credentials accepted"] if options["accept_credentials"] else []),
+        *(f"with their own {variable['name']}" for variable in state["variables"]),
         "with the same plans" if options["keep_plans"] else "with the smallest plans",
     ]
-    return f"At most {state['limit']}, each for {state['hours']} h after its last commit: {', '.join(gets)}."
+    forks = f"Forks and bots get {', '.join(state['fork_variables']) or 'no variables'}."
+    return f"At most {state['limit']}, each for {state['hours']} h after its last commit: {', '.join(gets)}. {forks}"
 
 
 @app.command("off")
@@ -119,14 +162,20 @@ def allow(
     commit: Annotated[str, typer.Option(help="The commit that you have read, or its beginning.")],
     trusted: Annotated[bool, typer.Option("--trusted", help="Give it the secrets and data of other previews.")] = False,
 ) -> None:
-    """Let one commit of a pull request from a fork run, without secrets and data unless it is trusted."""
+    """Let one commit of a pull request from a fork or a bot run.
+
+    Unless it is trusted, it gets no data, and only the variables that were chosen for forks.
+    """
     client = connected()
     found = environments.named(client, source)
-    requests = [one for one in client.get(_address(found))["results"] if one["number"] == number]
+    state = client.get(_address(found))
+    requests = [one for one in state["results"] if one["number"] == number]
     if not requests:
         raise errors.not_found("pull request", str(number), f"See them: anywhere previews list {reference(found)}")
     # Apps of several repositories may each have a request of this number.
     request = next((one for one in requests if one["commit"].startswith(commit)), requests[0])
     allowed = client.post(f"previews/{request['id']}/allow/", {"commit": commit, "trusted": trusted})
-    gets = "with" if trusted else "without"
-    output.result(allowed, f"Request {number} gets a preview of {reference(found)}, {gets} its secrets and data.")
+    chosen = ", ".join(state["fork_variables"])
+    gets = f"without its data, and with {f'only the variables {chosen}' if chosen else 'none of its variables'}"
+    gets = "with its secrets and data" if trusted else gets
+    output.result(allowed, f"Request {number} gets a preview of {reference(found)}, {gets}.")

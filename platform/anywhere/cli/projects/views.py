@@ -76,6 +76,20 @@ def print_environment(environment: dict[str, Any]) -> None:
     ]  # fmt: skip
     empty = f"No services yet. Add one: anywhere install PACKAGE NAME --environment {name}"
     output.table(("SERVICE", "PACKAGE", "HEALTH", "USES", "URL", "COMMIT", ""), rows, empty)
+    for hold in environment["held"]:
+        reason = f"it has its source's {', '.join(hold['credentials'])}" if hold["credentials"] else "it starts soon"
+        line = f"{hold['service']} holds back {', '.join(hold['work'])}: {reason}."
+        output.out.print(line, style="yellow", soft_wrap=True)
+    if any(hold["credentials"] for hold in environment["held"]):
+        output.out.print(how_to_start(name), soft_wrap=True)
+
+
+def how_to_start(environment: str) -> str:
+    """Return the two ways to start what a copy holds back."""
+    return (
+        f"Replace each credential: anywhere env set APP --secret NAME --environment {environment}\n"
+        f"Or run with those of the source: anywhere environments accept-credentials {environment}"
+    )
 
 
 def print_previews(source: str, previews: dict[str, Any]) -> None:
@@ -95,7 +109,11 @@ def print_previews(source: str, previews: dict[str, Any]) -> None:
     for one in previews["results"]:
         if one["state"] == "needs_permission":
             command = f"anywhere previews allow {source} {one['number']} --commit {one['commit']}"
-            output.out.print(f"{one['number']} is from a fork. Read its changes, then run: {command}", soft_wrap=True)
+            origin = "a fork" if one["is_fork"] else "a bot"
+            output.out.print(f"{one['number']} is from {origin}. Read its changes, then run: {command}", soft_wrap=True)
+        if one["is_held"]:
+            command = f"anywhere environments show {source.partition('/')[0]}/{one['environment']}"
+            output.out.print(f"{one['number']} holds work back. See why: {command}", style="yellow", soft_wrap=True)
 
 
 def print_notes(services: Sequence[dict[str, Any]]) -> None:

@@ -15,7 +15,13 @@ export const previewsQuery = (id: string) =>
     refetchInterval: ({ state }) => (state.data?.enabled ? 10_000 : false), // a pull request that waits sends no event
   })
 
-export const settingsOf = ({ enabled, limit, hours, options }: Previews) => ({ enabled, limit, hours, ...options })
+export const settingsOf = ({ enabled, limit, hours, fork_variables, options }: Previews) => ({
+  enabled,
+  limit,
+  hours,
+  fork_variables,
+  ...options,
+})
 
 export function useSavePreviews(id: string, opened: Previews) {
   const queryClient = useQueryClient()
@@ -25,7 +31,7 @@ export function useSavePreviews(id: string, opened: Previews) {
         path: { id },
         body,
         opened: settingsOf(opened),
-        wanted: { ...body, token: undefined },
+        wanted: { ...body, token: undefined, variables: undefined, secret_variables: undefined },
         fieldsOf: settingsOf,
       }),
     onSuccess: (saved) => queryClient.setQueryData(previewsQuery(id).queryKey, saved),

@@ -1,4 +1,4 @@
-/** Lets one commit of a fork run. */
+/** Lets one commit of a fork or a bot run. */
 import { type ReactElement, useState } from 'react'
 import { Button } from '../../../components/button'
 import { useMayChangeAnywhere } from '../../../lib/limit'
@@ -20,7 +20,7 @@ function AllowDialog({ preview, onClose }: { preview: Preview; onClose: () => vo
       onClose={onClose}
     >
       <p>
-        This comes from a fork. Read the commit <code>{commit}</code> of{' '}
+        This comes from a {preview.is_fork ? 'fork' : 'bot'}. Read the commit <code>{commit}</code> of{' '}
         <OutsideLink href={preview.request_url}>the pull request</OutsideLink> first.
       </p>
       <p>
@@ -30,7 +30,7 @@ function AllowDialog({ preview, onClose }: { preview: Preview; onClose: () => vo
         <Choice
           group="trust"
           label="Without secrets and data"
-          help="Its databases start empty, and it gets none of the secrets that people gave."
+          help="Its databases start empty, and it gets only the variables that the settings choose for forks and bots."
           checked={!isTrusted}
           onChange={() => setTrusted(false)}
         />

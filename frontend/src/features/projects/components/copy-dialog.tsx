@@ -7,6 +7,7 @@ import { fieldErrors } from '../../../components/form-problem'
 import { useCopyPlan } from '../api/plans'
 import { useProjectRequest } from '../api/projects'
 import { defaultOptions, requested } from '../rules/copy'
+import { type OwnVariable, plannedVariables, variableFields } from '../rules/own-variables'
 import { CopyFields, CopyPlanView } from './copy-fields'
 import { FormDialog } from './form-dialog'
 
@@ -23,10 +24,14 @@ export function CopyDialog({
   const [name, setName] = useState(['staging', 'testing', 'development'].find(isFree) ?? '')
   const [namespace, setNamespace] = useState('')
   const [options, setOptions] = useState(defaultOptions)
+  const [variables, setVariables] = useState<OwnVariable[]>([])
   const body = { name, namespace, ...requested(options) }
-  const plan = useCopyPlan(source.id, body)
+  const plan = useCopyPlan(source.id, { ...body, ...plannedVariables(variables) })
   const copy = useProjectRequest(async () => {
-    await api.post('/environments/{id}/copy/', { path: { id: source.id }, body })
+    await api.post('/environments/{id}/copy/', {
+      path: { id: source.id },
+      body: { ...body, ...variableFields(variables) },
+    })
     return { project: project.name, environment: name }
   })
   const errors = fieldErrors(plan.error)
@@ -54,6 +59,8 @@ export function CopyDialog({
         plan={plan}
         hasAdvancedError={'namespace' in errors || 'share' in errors}
         onChange={setOptions}
+        variables={variables}
+        onVariables={setVariables}
       >
         <Field
           label="Namespace"

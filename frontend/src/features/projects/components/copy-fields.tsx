@@ -8,29 +8,39 @@ import { ProblemPanel } from '../../../components/problem-panel'
 import { Skeleton } from '../../../components/states'
 import type { CopyPlan } from '../api/plans'
 import type { CopyOptions } from '../api/previews'
+import { getsData, hasData, withDataOf } from '../rules/copy'
+import type { OwnVariable } from '../rules/own-variables'
 import { ClusterField } from './cluster-field'
 import { Advanced, Choice } from './form-dialog'
+import { OwnVariables } from './own-variables'
 
 /** `children` are further advanced fields. */
 export function CopyFields({
   source,
   options,
+  variables,
   plan,
   hasAdvancedError,
   onChange,
+  onVariables,
   children,
 }: {
   source: EnvironmentDetail
   options: CopyOptions
+  variables: OwnVariable[]
   plan: CopyPlan
   hasAdvancedError?: boolean
   onChange: (options: CopyOptions) => void
+  onVariables: (variables: OwnVariable[]) => void
   children?: ReactNode
 }): ReactElement {
   const set = (part: Partial<CopyOptions>) => onChange({ ...options, ...part })
   // Also what the form still names and the environment has lost, so that it can be taken out.
   const withData = plan.last?.services.filter((one) => one.has_data).map((one) => one.name) ?? []
   const forks = [...new Set([...withData, ...Object.keys(options.scrub)])].filter((one) => !options.share.includes(one))
+  const choices = new Map([...options.data_of, ...options.empty].map((name) => [name, { name, is_queue: false }]))
+  for (const service of plan.last?.services ?? []) if (service.has_backup) choices.set(service.name, service)
+  const hasCredentials = plan.last?.services.some((service) => service.credentials.length > 0)
   const used = new Set(source.services.flatMap((one) => one.bound_to))
   const sharable = new Set([
     ...source.services.filter((one) => used.has(one.id)).map((one) => one.name),
@@ -44,11 +54,31 @@ export function CopyFields({
       />
       <Choice
         label="Copy the data"
-        help="Each service that has backups starts from its latest one. Without this, all start empty."
-        checked={options.data}
-        onChange={(data) => set({ data })}
+        help="Each service that has backups starts from its latest one, except queues. Without this, all start empty."
+        checked={hasData(options)}
+        onChange={(data) => set({ data, data_of: [], empty: [] })}
       />
-      {options.data &&
+      {hasData(options) && (
+        <div className="stack data-choices">
+          {[...choices.values()]
+            .sort((first, second) => first.name.localeCompare(second.name))
+            .map((service) => (
+              <Choice
+                key={service.name}
+                label={`Data of ${service.name}`}
+                help={
+                  service.is_queue ? 'It may be a queue. The workers of the copy would do its jobs again.' : undefined
+                }
+                checked={getsData(options, service)}
+                onChange={(isOn) => {
+                  const { [service.name]: _, ...scrub } = options.scrub
+                  onChange({ ...withDataOf(options, service, isOn), scrub })
+                }}
+              />
+            ))}
+        </div>
+      )}
+      {hasData(options) &&
         forks.map((name) => (
           <Field
             key={name}
@@ -60,6 +90,15 @@ export function CopyFields({
             onChange={(event) => set({ scrub: { ...options.scrub, [name]: event.target.value } })}
           />
         ))}
+      <OwnVariables variables={variables} plan={plan} onChange={onVariables} />
+      {(hasCredentials || options.accept_credentials) && (
+        <Choice
+          label="Accept the credentials of the source"
+          help="Otherwise an app that keeps one runs no workers and no release command."
+          checked={options.accept_credentials}
+          onChange={(accept_credentials) => set({ accept_credentials })}
+        />
+      )}
       <Advanced hasError={hasAdvancedError}>
         {sharable.size > 0 && (
           <fieldset className="field">

@@ -18,6 +18,7 @@ import { CopyDialog } from './copy-dialog'
 import { ClusterDialog, ForgetDialog, RemoveDialog } from './ending-dialogs'
 import { Graph } from './graph'
 import { Health } from './health'
+import { HeldWork } from './held-work'
 import { PreviewOrigin, PreviewsCard } from './previews-card'
 import { PromoteDialog } from './promote-dialog'
 
@@ -91,6 +92,7 @@ export function EnvironmentView({
       </p>
       {project.is_sample && cluster.is_practice && <SampleNote org={org} />}
       <OperationNote org={org} operation={operation} />
+      {environment.is_copy && <HeldWork environment={environment} />}
       {expiresAt && <PreviewOrigin project={project} environment={environment} />}
       {services.length > 0 ? (
         <Graph services={services} />

@@ -15,6 +15,7 @@ import { useMayChangeAnywhere } from '../../../lib/limit'
 import { environmentLink } from '../../../lib/projects'
 import { useOrg } from '../../../lib/session'
 import { type Previews, previewsQuery, settingsOf, useSavePreviews } from '../api/previews'
+import { hasData } from '../rules/copy'
 import { Allow } from './allow-dialog'
 import { PreviewsDialog } from './previews-dialog'
 import { PullRequest } from './pull-request'
@@ -94,7 +95,7 @@ function TurnOff({ id, previews }: { id: string; previews: Previews }): ReactEle
 
 function summaryOf({ enabled, limit, hours, options }: Previews): string {
   if (!enabled) return 'Each pull request can get a copy of this environment, with its own URL.'
-  const data = options.data ? 'with data' : 'without data'
+  const data = hasData(options) ? 'with data' : 'without data'
   return `At most ${limit} at once, ${data}, each for ${count(hours, 'hour')} after its last commit.`
 }
 

@@ -6,6 +6,7 @@ import { fieldErrors } from '../../../components/form-problem'
 import { useCopyPlan } from '../api/plans'
 import { type Previews, useSavePreviews } from '../api/previews'
 import { requested } from '../rules/copy'
+import { type OwnVariable, plannedVariables, variableChanges } from '../rules/own-variables'
 import { CopyFields, CopyPlanView } from './copy-fields'
 import { Choice, FormDialog } from './form-dialog'
 
@@ -24,11 +25,16 @@ export function PreviewsDialog({
   const [hours, setHours] = useState(String(opened.hours))
   const [token, setToken] = useState('')
   const [dropsToken, setDropsToken] = useState(false)
-  const plan = useCopyPlan(source.id, { name: 'pr-number', ...requested(options) })
+  const [stored] = useState<OwnVariable[]>(opened.variables.map((own) => ({ ...own, isSecret: own.value === null })))
+  const [variables, setVariables] = useState(stored)
+  const [forkVariables, setForkVariables] = useState(opened.fork_variables.join(', '))
+  const plan = useCopyPlan(source.id, { name: 'pr-number', ...requested(options), ...plannedVariables(variables) })
   const save = useSavePreviews(source.id, opened)
   const errors = fieldErrors(save.error)
   const body = {
     ...requested(options),
+    ...variableChanges(stored, variables),
+    fork_variables: forkVariables.split(/[\s,]+/).filter(Boolean),
     enabled: true,
     limit: Number(limit),
     hours: Number(hours),
@@ -39,7 +45,7 @@ export function PreviewsDialog({
       title={`Previews of ${source.name}`}
       verb={opened.enabled ? 'Save' : 'Turn on'}
       request={save}
-      fields={['limit', 'hours', 'token']}
+      fields={['limit', 'hours', 'token', 'fork_variables']}
       onSubmit={() => save.mutate(body, { onSuccess: onClose })}
       onClose={onClose}
     >
@@ -78,7 +84,23 @@ export function PreviewsDialog({
         errors={errors.token}
         onChange={(event) => setToken(event.target.value)}
       />
-      <CopyFields source={source} options={options} plan={plan} onChange={setOptions}>
+      <Field
+        label="Variables for forks and bots (optional)"
+        help="Names, with commas between them. Unless a member trusts it, such a preview gets no other variable."
+        className="in mono"
+        autoComplete="off"
+        value={forkVariables}
+        errors={errors.fork_variables}
+        onChange={(event) => setForkVariables(event.target.value)}
+      />
+      <CopyFields
+        source={source}
+        options={options}
+        variables={variables}
+        plan={plan}
+        onChange={setOptions}
+        onVariables={setVariables}
+      >
         {opened.has_token && <Choice label="Delete the stored token" checked={dropsToken} onChange={setDropsToken} />}
       </CopyFields>
       <CopyPlanView title="What each preview gets" plan={plan} />

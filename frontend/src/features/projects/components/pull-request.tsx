@@ -40,9 +40,10 @@ export function PullRequest({
             #{preview.number} {preview.title}
           </OutsideLink>
         </b>{' '}
-        {preview.is_fork && (
+        {(preview.is_fork || preview.is_bot) && (
           <span className="tag warn">
-            fork{environment && (preview.has_secrets ? ', with secrets and data' : ', without secrets and data')}
+            {preview.is_fork ? 'fork' : 'bot'}
+            {environment && (preview.has_secrets ? ', with secrets and data' : ', without secrets and data')}
           </span>
         )}
         <p className="small">
@@ -55,6 +56,7 @@ export function PullRequest({
           )}
         </p>
         {preview.problem && <p>{preview.problem}</p>}
+        {preview.is_held && project && <p>It holds work back, because it has the credentials of its source.</p>}
         {preview.report_problem && <p className="small">{preview.report_problem}</p>}
         {preview.app_url && project && (
           <p>
