@@ -65,6 +65,7 @@ def read(values: Mapping[str, Any], secrets: Mapping[str, str], generated: Colle
 def given(plain: Mapping[str, str], secret: Mapping[str, str]) -> dict[str, Variable]:
     """Return a copy's own variables. A plain one counts as secret if its name or its text looks like one."""
     found = {leaf.keys[-1] for leaf in found_secrets.in_values({PLAIN: plain}, {}, {}, {})}
+    found |= {name for name, text in plain.items() if _is_credential(name.rpartition("/")[2], Variable(PLAIN, text))}
     return {
         **{name: Variable(PLAIN, text, name in found) for name, text in plain.items()},
         **{name: Variable(SECRET, text, is_secret=True) for name, text in secret.items()},

@@ -280,8 +280,8 @@ def _with_own_domain(source: Service, values: dict[str, Any], cluster: Cluster, 
     return dict(patched(values, domains.patch(paths, source.name, {"host": host, **route}, values)))
 
 
-def _notes(copy: ServiceCopy, cluster: Cluster, options: CopyOptions) -> Iterator[str]:
-    source, runs = copy.source, copy.source.version.definition.get("runs") or {}
+def _data_notes(copy: ServiceCopy, options: CopyOptions) -> Iterator[str]:
+    source = copy.source
     if copy.fork:
         yield (
             "Its data is scrubbed before any app starts."
@@ -293,6 +293,11 @@ def _notes(copy: ServiceCopy, cluster: Cluster, options: CopyOptions) -> Iterato
             yield "It starts empty, since workers would repeat the jobs in a queue. Choose it by name to copy its data."
         elif source.objects_seen.get("claims"):
             yield "It has no backup, so it starts empty."
+
+
+def _notes(copy: ServiceCopy, cluster: Cluster, options: CopyOptions) -> Iterator[str]:
+    source, runs = copy.source, copy.source.version.definition.get("runs") or {}
+    yield from _data_notes(copy, options)
     listed = (
         copied_variables.read({}, copy.secrets, dict(generated_secrets(copy.version.schema))) if copy.variables else {}
     )
@@ -304,7 +309,9 @@ def _notes(copy: ServiceCopy, cluster: Cluster, options: CopyOptions) -> Iterato
     if any(find(source.values, runs[key]) for key in runs.keys() & {"cron", "commands"}):
         yield "Its schedules are left out."
     replacements = restore_plans.replacements(source, source, cluster)
-    yield from (replaced.reason for replaced in replacements if find(replaced.patch, replaced.path))
+    for replaced in replacements:
+        if find(replaced.patch, replaced.path):
+            yield f"It gets {replaced.path}. {replaced.reason}"
     if projects.url_of(source) and not cluster.app_domain:
         yield f"{cluster.name} has no domain for apps, so it opens only through the portal."
 

@@ -6,8 +6,10 @@ import hmac
 import json
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 from django.db import connection, transaction
 from django.utils import timezone
 
@@ -15,7 +17,7 @@ from services.core.models import Service
 from services.previews import operations
 from services.previews.models import Preview, PreviewSettings
 from services.projects.actions.requests import lock_projects
-from services.projects.models import Environment
+from services.projects.models import CopiedApp, Environment
 from tests.services.previews.events import FIRST, github_event
 from tests.services.projects.conftest import Shop
 from tests.support import factories
@@ -254,3 +256,27 @@ def test_the_webhook_answers_while_another_copy_is_planned(host):
         lock_projects(host.shop.organization)
         assert pool.submit(send).result(PATIENCE)
     assert Environment.objects.count() == 1
+
+
+def test_an_upgrade_keeps_previews_working_and_makes_those_of_forks_anew(host):
+    shop = host.shop
+    shop.add_work(env={"FOLLOWS": "old"})
+    shop.call("put", host.address, {"enabled": True, "accept_credentials": True})
+    host.send()
+    shop.call("post", f"previews/{host.send(number=8, is_fork=True).json()['preview']}/allow/", {"commit": FIRST})
+    host.send(number=9, is_fork=True)
+    host.settle()
+    before = {number: shop.service(f"shop-pr-{number}", "web").pk for number in (7, 8)}
+    released = {"cluster": "", "data": False, "scrub": {}, "share": [], "secrets": True, "keep_plans": False}
+    PreviewSettings.objects.update(options=released)
+    Preview.objects.update(options=released, unfinished_commit="")
+    CopiedApp.objects.all().delete()
+
+    import_module("services.previews.migrations.0002_bots_and_variables").update_existing(apps, None)
+    assert [preview.number for preview in Preview.objects.filter(unfinished_commit=FIRST)] == [9]
+    shop.change_web({"env": {"FOLLOWS": "new"}})
+    host.send(commit=SECOND, minute=1)
+    assert host.settle() == {7: "ready", 8: "ready", 9: "needs_permission"}
+    web = shop.service("shop-pr-7", "web")
+    assert (web.pk, web.values["env"]["FOLLOWS"], web.values["workers"][0]["replicas"]) == (before[7], "new", 2)
+    assert shop.service("shop-pr-8", "web").pk != before[8]

@@ -27,6 +27,7 @@ from tests.support.bundled import CHARTS
 )
 def test_a_plain_variable_is_a_credential_by_its_name_or_text(name, text, is_credential):
     assert copied_variables.credentials(given({name: text}, {})) == [name] * is_credential
+    assert given({f"web/{name}": text}, {})[f"web/{name}"].is_secret >= is_credential
 
 
 def test_a_name_goes_to_the_apps_that_have_it_or_else_to_all():

@@ -22,22 +22,24 @@ export function HeldWork({ environment }: { environment: EnvironmentDetail }): R
   return (
     <section className="note v-suspended" aria-label="Held work">
       <VerdictIcon verdict="suspended" />
-      <div className="grow break">
+      <div className="grow break held-work">
         <b>This copy holds work back</b>
         {environment.held
           .filter((hold) => hold.credentials.length > 0)
           .map((hold) => (
             <p key={hold.service}>
-              {hold.service} has its source’s {hold.credentials.join(', ')}, so it does not run {hold.work.join(', ')}.
+              {hold.service} has its source’s {hold.credentials.join(', ')}, so it does not run {hold.work.join(' or ')}.
             </p>
           ))}
         <p className="dim">Replace or remove each on the app’s Variables tab, and the work starts.</p>
+        {mayChange && (
+          <p>
+            <Button small onClick={() => setAsking(true)}>
+              Accept the credentials
+            </Button>
+          </p>
+        )}
       </div>
-      {mayChange && (
-        <Button small onClick={() => setAsking(true)}>
-          Accept the credentials
-        </Button>
-      )}
       <ConfirmDialog
         title={`Run ${environment.name} with its source’s credentials`}
         verb="Accept and start"
