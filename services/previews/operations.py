@@ -7,12 +7,14 @@ from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
+from celery import current_app
 from django.db import transaction
 from django.db.models import Q
 from django.utils import timezone
 
 from anywhere.accounts import access
 from anywhere.lib.errors import UserFault
+from anywhere.operations import backlog
 from anywhere.operations.models import ACTIVE, Operation, State
 from catalog.rules.values import find, overlay
 from services.core.actions.service_requests import lock_present, request_patch
@@ -30,12 +32,18 @@ from services.projects.selectors import project_details as projects
 from services.projects.selectors.environment_plans import CopyOptions, plan_copy
 
 SOON, LATER, AFTER_FAILURE = timedelta(0), timedelta(seconds=30), timedelta(minutes=5)
+ADVANCE_TASK = "previews.advance"
 LAST_REPORT = timedelta(days=1)  # so long after its expiry, a git host is still asked to end a status
 
 
 def due(now: datetime) -> list[tuple[UUID, UUID]]:
     """Return (organization, preview) of those that may have a step to take."""
     return list(Preview.objects.filter(Q(due_at__lte=now) | Q(settings=None)).values_list("organization", "pk"))
+
+
+def queue(preview: Preview) -> None:
+    """Have a worker advance the preview without waiting for the next sweep."""
+    backlog.add(current_app.signature(ADVANCE_TASK), [(preview.organization_id, preview.pk)])
 
 
 def advance(preview_id: UUID) -> None:

@@ -17,7 +17,7 @@ def sweep_previews() -> None:
     backlog.add(advance_preview, operations.due(timezone.now()))
 
 
-@shared_task(name="previews.advance")
+@shared_task(name=operations.ADVANCE_TASK)
 def advance_preview(preview: str) -> None:
     """Create, deploy or remove one preview, and tell its git host."""
     operations.advance(UUID(preview))

@@ -11,10 +11,9 @@ from rest_framework.response import Response
 
 from anywhere.accounts import access
 from anywhere.lib.api.views import ApiRequest, ApiView
-from anywhere.operations import backlog
 from services.builds.api.serializers import PushSecretIn, PushSecretOut
 from services.builds.api.views import signed_event
-from services.previews import actions, selectors, tasks
+from services.previews import actions, operations, selectors
 from services.previews.api import serializers as shapes
 from services.previews.models import PreviewSettings
 from services.previews.rules import events
@@ -66,7 +65,7 @@ class PreviewWebhook(ApiView):
         pull_request = events.pull_request(request.headers, signed_event(request, row.secret if row else ""))
         preview = actions.notice(row, pull_request) if row and pull_request else None
         if preview:
-            backlog.add(tasks.advance_preview, [(preview.organization_id, preview.pk)])
+            operations.queue(preview)
         return self.show(shapes.PreviewReceiptOut, {"preview": preview and preview.pk})
 
 

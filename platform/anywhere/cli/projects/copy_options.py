@@ -10,6 +10,7 @@ import typer
 from anywhere.cli.apps.variables import TITLE, assignments, read_dotenv
 from anywhere.cli.lib import completion, errors, files
 
+OWN_KEYS = "Replace the credentials with --env, --secret or --secrets-file, or add --accept-credentials."
 Data = Annotated[
     bool | None, typer.Option(help="Start each service that has backups from its latest one, except queues.")
 ]

@@ -104,13 +104,15 @@ def copy(
     if not output.options.json:
         output.out.print(f"{reference(original)} → {project}/{name}, in the namespace {plan['namespace']}")
         _print_copies(plan["services"])
+        if any(service["held"] for service in plan["services"]):
+            output.out.print(
+                copy_options.OWN_KEYS if dry_run else views.how_to_start(f"{project}/{name}"), soft_wrap=True
+            )
     elif dry_run:
         output.document(plan)
     if dry_run:
         return errors.DONE
     done = f"{project}/{name} is ready. See it: anywhere status {project}/{name}"
-    if any(one["held"] for one in plan["services"]):
-        done += f"\nIt holds work back. {views.how_to_start(f'{project}/{name}')}"
     return output.follow(client, plan["operation"], wait, timeout, done)
 
 

@@ -100,7 +100,10 @@ def turn_on(
         output.out.print(f"Previews of {reference(found)} are on. {_settings(state)}", soft_wrap=True)
         own = {variable["name"]: "stored" for variable in state["variables"]}  # a plan needs only their names
         copy = {**state["options"], "variables": own, "name": f"pr-{found['id'][:8]}", "dry_run": True}
-        views.print_notes(client.post(f"environments/{found['id']}/copy/", copy)["services"])
+        services = client.post(f"environments/{found['id']}/copy/", copy)["services"]
+        views.print_notes(services)
+        if any(service["held"] for service in services):
+            output.out.print(copy_options.OWN_KEYS, soft_wrap=True)
     state |= client.post(f"{_address(found)}secret/", {"renew": renew_secret})
     webhook = f"URL: {state['webhook_url']}\nSecret: {state['secret']}\nEvents: {EVENTS}"
     output.result(state, f"Add this webhook to the repository.\n{webhook}\n{NAMESPACES.format(reference(found))}")

@@ -28,7 +28,8 @@ export function HeldWork({ environment }: { environment: EnvironmentDetail }): R
           .filter((hold) => hold.credentials.length > 0)
           .map((hold) => (
             <p key={hold.service}>
-              {hold.service} has its source’s {hold.credentials.join(', ')}, so it does not run {hold.work.join(' or ')}.
+              {hold.service} has its source’s {hold.credentials.join(', ')}, so it does not run {hold.work.join(' or ')}
+              .
             </p>
           ))}
         <p className="dim">Replace or remove each on the app’s Variables tab, and the work starts.</p>
