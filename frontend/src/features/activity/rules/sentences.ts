@@ -161,6 +161,7 @@ const sentences: Record<string, (detail: Detail) => string> = {
   'environment.forget': () => `Deleted the environment ${it}, and left its services running`,
   'environment.remove': () => `Started removing ${it} with its services and data`,
   'environment.promote': (d) => `Started deploying to ${it}${part(' the images of ', d.from)}`,
+  'environment.accept_credentials': () => `Accepted that ${it} runs with the credentials of its source`,
   'environment.set_previews': (d) => `Turned the previews of ${it} ${d.enabled ? 'on' : 'off'}`,
   'environment.reveal_webhook_secret': () => `Revealed the secret for the previews of ${it}`,
   'environment.allow_preview': (d) =>
