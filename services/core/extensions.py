@@ -124,6 +124,7 @@ VALUE_STEPS: Point[Callable[[Run, Gateways, Service], bool]] = Point(
     "services.projects.operations.scrubbing.require_scrubbed",
     "services.logins.operations.bindings.ensure_own_logins",
     "services.builds.operations.before_apply.ensure_built",
+    "services.projects.operations.holding.hold_built_release",
 )
 # Runs once the namespace exists, before Helm.
 BEFORE_APPLY: Point[Callable[[Run, Gateways, Service], None]] = Point(

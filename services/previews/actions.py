@@ -27,6 +27,8 @@ from services.projects.actions.copying import rehearse_copy
 from services.projects.actions.requests import lock_projects
 from services.projects.models import Environment
 from services.projects.rules import copied_variables
+from services.projects.selectors import copied_apps
+from services.projects.selectors import project_details as projects
 from services.projects.selectors.environment_plans import CopyOptions, copied_services
 
 MOST_FORKS = 200  # requests that wait for permission; strangers can open any number
@@ -60,8 +62,14 @@ def options_of(row: PreviewSettings) -> CopyOptions:
 
 
 def _save_variables(row: PreviewSettings, plain: Mapping[str, str | None], secret: Mapping[str, str | None]) -> bool:
-    """Set the previews' own variables that are named, and return whether any has changed. None removes one."""
+    """Set the previews' own variables that are named, and return whether any has changed.
+
+    None removes one. What replaces a secret of the source is a secret.
+    """
     stored, named = row.variables or {"plain": {}, "secret": {}}, {*plain, *secret}
+    secret_names = copied_apps.secret_names(filter(projects.is_app, projects.graph_of(row.source)))
+    replacing = {name: text for name, text in plain.items() if text and name in secret_names}
+    plain, secret = {name: plain[name] for name in plain.keys() - replacing.keys()}, {**secret, **replacing}
     changed = {
         kind: {name: text for name, text in stored[kind].items() if name not in named}
         | {name: text for name, text in given.items() if text is not None}

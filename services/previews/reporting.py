@@ -60,7 +60,7 @@ def _send(preview: Preview, row: PreviewSettings, commit: str, state: str) -> st
     headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
     client = HttpClient(seconds=10, redirects=3, ca=builds.settings_of(preview.organization_id).ca)
     with client.request("POST", url, headers, json.dumps(body).encode(), limit=1 << 20) as response:
-        if statuses.is_retryable(response.status):
-            raise RequestError(url, f"answered {response.status}.")
-        is_taken = statuses.is_taken(response.status, response.read_all())
-    return "" if is_taken else errors.STATUS_REFUSED.format(status=response.status)
+        code, answer = response.status, response.read_all()
+    if statuses.is_retryable(code, answer):
+        raise RequestError(url, f"answered {code}.")
+    return "" if statuses.is_taken(code, answer) else errors.STATUS_REFUSED.format(status=code)

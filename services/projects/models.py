@@ -9,7 +9,7 @@ from django.db import models
 from anywhere.accounts.models import Organization
 from anywhere.clusters.models import Cluster
 from anywhere.lib.encryption import Sealed, SealedField
-from anywhere.lib.inheritance import TAKEOVERS, Inheritance
+from anywhere.lib.inheritance import TAKEOVERS, Inheritance, Occasion
 from anywhere.lib.models import Row
 from anywhere.operations.models import Operation
 from services.core.models import Service
@@ -79,7 +79,9 @@ class CopiedApp(Row):
     given = Sealed("given_blob")
     held = Sealed("held_blob")
 
-    INHERITANCE = Inheritance(TAKEOVERS, by="services.projects.actions.holds.pass_on")
+    INHERITANCE = Inheritance(
+        (Occasion.COPY, Occasion.RESTORE, *TAKEOVERS), by="services.projects.actions.holds.pass_on"
+    )
 
     def __str__(self) -> str:
         return str(self.service_id)

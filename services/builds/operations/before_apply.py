@@ -7,8 +7,6 @@ from typing import Any
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.kubernetes.objects import mapping_at, text_at
-from anywhere.operations.errors import Cancelled
-from anywhere.operations.models import Operation
 from anywhere.operations.run import Run
 from catalog.rules.values import find
 from services.builds import selectors
@@ -113,12 +111,5 @@ def _save_values(run: Run, service: Service, built: Mapping[str, Any]) -> bool:
         key: value for key, value in {**service.values, "built": built}.items() if built or key != "built"
     }
     service.secrets = {path: text for path, text in (service.secrets or {}).items() if not path.startswith("built.")}
-    with desired_release.locked(service), run.fenced():
-        unchanged = Service.objects.filter(pk=service.pk, generation=service.generation)
-        run.operation.generation = service.generation = service.generation + 1
-        if not unchanged.update(
-            values=service.values, secrets_blob=service.secrets_blob, generation=service.generation
-        ):
-            raise Cancelled  # by the newer request
-        Operation.objects.filter(pk=run.operation.pk).update(generation=service.generation)
+    desired_release.save_values(run, service)
     return True

@@ -74,9 +74,12 @@ def request(
     return f"{api}/repos/{path}/statuses/{status.commit}", body | {"state": common, "context": status.name}
 
 
-def is_retryable(code: int) -> bool:
-    """Return whether a host may take the same status later. GitLab answers 409 while it writes another one."""
-    return code in (409, 429) or code >= 500
+def is_retryable(code: int, body: bytes) -> bool:
+    """Return whether a host may take the same status later.
+
+    GitLab answers 409 while it writes another one, and GitHub may answer 403 at its rate limits.
+    """
+    return code in (409, 429) or code >= 500 or (code == 403 and b"rate limit" in body)
 
 
 def is_taken(code: int, body: bytes) -> bool:

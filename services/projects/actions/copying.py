@@ -79,15 +79,16 @@ def _install(copy: ServiceCopy, user: User, target: Environment) -> Service:
     except UserFault as refusal:
         refusal.detail, refusal.fields = f"{source.name} cannot be copied. {refusal.detail}", {}
         raise
-    if copy.variables:
-        app = CopiedApp(service=service, credentials=copy.variables.unaccepted)
-        app.given, app.held = copied_variables.digests(copy.variables.variables), copy.held or None
-        app.save()
     if source.stack:
         service.stack, service.member = succession.stack_beside(source, service), source.member
         service.save(update_fields=["stack", "member"])
     if copy.fork or copy.secrets:  # only then it has something of the original, whose guard it takes along
         succession.inherit(source, service, Occasion.RESTORE if copy.fork else Occasion.COPY)
+    if copy.variables:
+        CopiedApp.objects.filter(service=service).delete()  # a copy of a copy decides anew
+        app = CopiedApp(service=service, credentials=copy.variables.unaccepted)
+        app.given, app.held = copied_variables.digests(copy.variables.variables), copy.held or None
+        app.save()
     if copy.fork:
         backups.start_from(copy.fork, source, service, None)
     if declared_archive(copy.version) or source.objects_seen.get("claims"):  # or it would archive unscrubbed data

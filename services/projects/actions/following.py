@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from services.core.models import Service
+from services.core.rules.values.edits import patched
 from services.projects.models import CopiedApp
 from services.projects.rules import copied_variables, held_work
 from services.projects.selectors import copied_apps
@@ -24,13 +25,13 @@ def follow(service: Service, planned: VariablesPlan) -> dict[str, Any]:
         name for name in planned.unaccepted if name in app.credentials or before.get(name) != given[name]
     ]
     app.given, values = given, copied_apps.whole_values(service)
-    must_hold = bool(copied_apps.unreplaced(app, variables))
-    if must_hold and not app.held:
-        work = held_work.of_values(values)
+    unreplaced, starting = copied_apps.unreplaced(app, variables), held_work.starting(values, app.held or {})
+    if any(before.get(name) != given[name] for name in unreplaced):
+        work = held_work.of_values(patched(values, starting))
         patch |= held_work.holding(values, work)
         app.held = work or None
-    elif app.held and not must_hold:
-        patch |= held_work.starting(values, app.held)
+    elif not unreplaced:
+        patch |= starting
         app.held = None
     app.save()
     return patch

@@ -53,7 +53,7 @@ def start_where_replaced() -> None:
 
 
 def pass_on(original: Service, heir: Service, occasion: Occasion) -> None:
-    """Let the service that takes the place of a copied app hold back the same work."""
+    """Let a service that is made from a copied app, and so has its values, hold back the same work."""
     if (app := CopiedApp.objects.filter(service=original).first()) is None:
         return
     inherited = CopiedApp.objects.filter(service=heir).first() or CopiedApp(service=heir)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
@@ -28,6 +29,17 @@ class Hold:
 def variables_of(state: Service | Revision) -> dict[str, Variable]:
     """Return the variables that people gave an app."""
     return copied_variables.read(state.values, state.secrets or {}, dict(generated_secrets(state.version.schema)))
+
+
+def secret_names(apps: Iterable[Service]) -> set[str]:
+    """Return the name of each secret of these apps, both as NAME and as SERVICE/NAME."""
+    return {
+        scoped
+        for app in apps
+        for name, variable in variables_of(app).items()
+        if variable.table == copied_variables.SECRET
+        for scoped in (name, f"{app.name}/{name}")
+    }
 
 
 def whole_values(service: Service) -> dict[str, Any]:

@@ -212,6 +212,30 @@ def test_a_commit_brings_the_variables_of_the_source_unless_they_were_changed_in
     assert (host.settle(), workers_and_holds()) == ({7: "ready"}, (2, False))
 
 
+def test_a_variable_that_replaces_a_secret_is_not_shown(host):
+    own = {"API_KEY": "", "web/PIN": "4-7-11", "MODE": "test"}
+    host.shop.change_web({"secrets": {"PIN": "0-8-15"}})
+    saved = host.shop.call("put", host.address, {"enabled": True, "variables": own})
+    assert {one["name"]: one["value"] for one in saved["variables"]} == own | {"web/PIN": None}
+
+
+def test_a_new_credential_holds_back_the_work_that_a_person_has_started(host):
+    def workers_after(commit, minute):
+        host.send(commit=commit, minute=minute)
+        assert host.settle() == {7: "ready"}
+        return shop.service("shop-pr-7", "web").values["workers"][0]["replicas"]
+
+    shop = host.shop
+    shop.add_work()
+    shop.call("put", host.address, {"enabled": True})
+    assert workers_after(FIRST, 0) == 0
+    shop.change_web({"workers": [{"name": "charge", "replicas": 1, "command": "work"}]}, "shop-pr-7")
+    assert workers_after(SECOND, 1) == 1
+    shop.change_web({"secrets": {"SMS_KEY": "of-production"}})
+    assert workers_after("c" * 40, 2) == 0
+    assert CopiedApp.objects.get().held == {"workers": {"charge": 1}, "release": "migrate"}
+
+
 def test_a_preview_outlives_the_renaming_of_its_repository(host):
     host.shop.call("put", host.address, {"enabled": True})
     first = host.send().json()
@@ -237,7 +261,9 @@ def test_a_status_is_repeated_after_a_conflict_and_each_one_is_ended(host):
     host.shop.call("put", host.address, {"enabled": True})
     assert told_after(409, commit=FIRST) == told_after() == [("a", "pending")]
     assert (told_after(), Preview.objects.get().report_problem) == ([], "")
-    assert told_after(commit=SECOND, minute=1) == [("a", "error"), ("b", "pending")]
+    host.statuses.answer = b'{"message": "You have exceeded a secondary rate limit."}'
+    assert told_after(403, commit=SECOND, minute=1) == [("a", "error")]
+    assert told_after() == [("a", "error"), ("b", "pending")]
     assert told_after(409, commit=SECOND, minute=2, state="closed") == told_after() == [("b", "error")]
     assert told_after(commit=SECOND, minute=3) == [("b", "pending")]
     Preview.objects.update(expires_at=timezone.now())

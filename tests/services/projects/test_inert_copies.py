@@ -11,6 +11,7 @@ from anywhere.lib.inheritance import Occasion
 from anywhere.operations.models import Operation
 from catalog.publishing.actions import bundled_provider, publish_archive
 from services.backups.models import RepositoryMethod, VolumeBackup, VolumeRepository
+from services.builds.models import Build
 from services.core.actions import succession
 from services.core.models import Service
 from services.projects.actions.holds import start_where_replaced
@@ -95,13 +96,33 @@ def test_a_member_accepts_the_credentials_and_a_copy_of_a_held_copy_decides_anew
     assert release_command(shop, "shop-trial") == "migrate"
 
     heir = shop.service("shop", "web")
-    succession.inherit(shop.service("shop-staging", "web"), heir, Occasion.MOVE)
-    assert copied_apps.holding().get(service=heir).held == {"workers": {"charge": 2}, "release": "migrate"}
+    for occasion in (Occasion.MOVE, Occasion.RESTORE, Occasion.COPY):
+        succession.inherit(shop.service("shop-staging", "web"), heir, occasion)
+        assert copied_apps.holding().get(service=heir).held == {"workers": {"charge": 2}, "release": "migrate"}
+        CopiedApp.objects.filter(service=heir).delete()
 
     shop.call("post", f"{staging}accept-credentials/", status=202)
     assert (shop.work(), running(practice, "shop-staging")) == ([], (2, API_KEY))
     assert AuditEntry.objects.get(action="environment.accept_credentials").detail == {"accepted": {"web": ["API_KEY"]}}
     shop.call("post", f"{staging}accept-credentials/", status=409)
+
+
+def test_a_release_command_that_a_later_image_brings_is_held_too(shop):
+    staging = address(copy(shop, "staging"))
+    assert (shop.work(), shop.call("get", staging)["held"]) == ([], [])
+    build = Build.objects.get(service=shop.service("shop", "web"))
+    build.built |= {"image": f"{build.built['image'][:-8]}12345678", "processes": {"web": "serve", "release": "bill"}}
+    build.save()
+    shop.change_web({"env": {"LOG_LEVEL": "info"}})
+    shop.call("post", f"{shop.production}promote/", {"to": "staging"}, 202)
+    assert shop.work() == []
+    assert shop.call("get", staging)["held"] == [
+        {"service": "web", "credentials": ["API_KEY"], "work": ["the release command"]}
+    ]
+    assert shop.service("shop-staging", "web").revisions.latest("number").values["release"]["command"][:5] == "echo "
+
+    shop.change_web({"release": {"command": None}}, "shop-staging")  # a person starts it
+    assert not shop.service("shop-staging", "web").values.get("release")
 
 
 def test_data_is_chosen_by_service_and_a_queue_starts_empty(shop):

@@ -17,6 +17,8 @@ from django.utils import timezone
 
 from anywhere.clusters.gateways import Gateways
 from anywhere.helm.gateway import ReleaseRequest
+from anywhere.operations.errors import Cancelled
+from anywhere.operations.models import Operation
 from anywhere.operations.run import Run
 from catalog import selectors as catalog
 from catalog.models import Version
@@ -152,6 +154,18 @@ def locked(service: Service) -> Iterator[None]:
         if not Service.objects.select_for_update().filter(pk=service.pk).exists():
             raise Service.DoesNotExist
         yield
+
+
+def save_values(run: Run, service: Service) -> None:
+    """Store the values and secrets that a step has written, as a generation that this operation applies."""
+    with locked(service), run.fenced():
+        unchanged = Service.objects.filter(pk=service.pk, generation=service.generation)
+        run.operation.generation = service.generation = service.generation + 1
+        if not unchanged.update(
+            values=service.values, secrets_blob=service.secrets_blob, generation=service.generation
+        ):
+            raise Cancelled  # by the newer request
+        Operation.objects.filter(pk=run.operation.pk).update(generation=service.generation)
 
 
 def ensure_secrets(run: Run, service: Service) -> None:
