@@ -25,7 +25,8 @@ def follow(service: Service, planned: VariablesPlan) -> dict[str, Any]:
         name for name in planned.unaccepted if name in app.credentials or before.get(name) != given[name]
     ]
     app.given, values = given, copied_apps.whole_values(service)
-    unreplaced, starting = copied_apps.unreplaced(app, variables), held_work.starting(values, app.held or {})
+    held: held_work.HeldWork = app.held or held_work.HeldWork()
+    unreplaced, starting = copied_apps.unreplaced(app, variables), held_work.starting(values, held)
     if any(before.get(name) != given[name] for name in unreplaced):
         work = held_work.of_values(patched(values, starting))
         patch |= held_work.holding(values, work)
