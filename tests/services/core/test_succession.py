@@ -36,4 +36,5 @@ def test_a_table_declares_what_is_inherited(model: Any) -> None:
 def test_a_copy_inherits_no_row_that_acts_by_itself() -> None:
     copies = set(Occasion) - {*TAKEOVERS, Occasion.MOVE_INSTALL}
     inherited = [model.__name__ for model in succession.tables() if copies & set(model.INHERITANCE.occasions)]
-    assert inherited == ["BackupHooks"]
+    # CopiedApp only starts what the copy of an app that holds nothing back would run at once.
+    assert inherited == ["BackupHooks", "CopiedApp"]
