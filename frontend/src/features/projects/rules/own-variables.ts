@@ -12,7 +12,7 @@ export interface OwnVariable {
 /** The variables with those of a text, which begin as secrets; or the number of the line that cannot be read. */
 export function withAdded(variables: OwnVariable[], text: string): OwnVariable[] | number {
   const [scope = ''] = /^[a-z0-9-]+\//.exec(text) ?? []
-  const parsed = parseDotenv(text.slice(scope.length))
+  const parsed = parseDotenv(text.slice(scope.length), { allowsBareNames: true })
   if (typeof parsed === 'number') return parsed
   const byName = new Map(variables.map((variable) => [variable.name, variable]))
   for (const [bare, value] of parsed) {
