@@ -1,5 +1,6 @@
 """Tests of MariaDB's scripts: which server starts a cluster, how a foreign dump is rewritten, and how rows count."""
 
+import re
 import subprocess
 
 import pytest
@@ -142,3 +143,15 @@ def test_the_count_has_the_rows_of_a_whole_export_and_not_the_statements_of_its_
     count = ("bash", str(CHART / "files/verbs.sh"), "count")
     assert run(*count, text=f"{export}-- Dump completed on 2026-01-01\n").stdout == "4\n"
     assert run(*count, text=export).returncode == 1
+
+
+@pytest.mark.parametrize(("own_id", "outcome"), [("", "starts again"), ("wsrep_gcomm_uuid\t2bdb\n", "waits")])
+def test_a_joining_server_starts_again_when_galera_has_closed_after_a_failed_transfer(tmp_path, own_id, outcome):
+    server = (ROOT / "helm-charts/mariadb/files/server.sh").read_text()
+    watch = re.search(r"^watch\(\) \{.*?^}", server, re.M | re.S)[0].replace("/tmp/", f"{tmp_path}/")  # noqa: S108
+    script = f"""{watch}
+        sql() {{ printf 'wsrep_local_state\t1\nwsrep_cluster_status\tnon-Primary\n{own_id}'; }}
+        pause() {{ SECONDS=$((SECONDS + 20)); [ $SECONDS -lt 600 ] || {{ echo waits; exit; }}; }}
+        publish() {{ :; }}
+        server=$$; watch; echo starts again"""
+    assert subprocess.run(["bash", "-c", script], capture_output=True, text=True, check=True).stdout == f"{outcome}\n"

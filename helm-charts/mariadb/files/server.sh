@@ -150,6 +150,7 @@ watch() {
       5) read -r writer is_member read_only members status own state scheduler imported <<<"${seen//$'\n'/ }" ;;
       4) read -r writer is_member read_only members status own state <<<"${seen//$'\n'/ }" ;;
       3) read -r status own state <<<"${seen//$'\n'/ }" ;;
+      2) status=closed ;;  # after a failed transfer Galera has no ID, and says for ever that it is catching up
     esac
     [ -z "$status" ] || is_up=yes
     if [[ $status = Primary || $state = [13] || -z $is_up ]]; then inside_at=$SECONDS; fi  # 1 and 3: it is catching up
