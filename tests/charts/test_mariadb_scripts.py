@@ -147,7 +147,7 @@ def test_the_count_has_the_rows_of_a_whole_export_and_not_the_statements_of_its_
 
 @pytest.mark.parametrize(("own_id", "outcome"), [("", "starts again"), ("wsrep_gcomm_uuid\t2bdb\n", "waits")])
 def test_a_joining_server_starts_again_when_galera_has_closed_after_a_failed_transfer(tmp_path, own_id, outcome):
-    server = (ROOT / "helm-charts/mariadb/files/server.sh").read_text()
+    server = (ROOT / "mariadb/files/server.sh").read_text()
     watch = re.search(r"^watch\(\) \{.*?^}", server, re.M | re.S)[0].replace("/tmp/", f"{tmp_path}/")  # noqa: S108
     script = f"""{watch}
         sql() {{ printf 'wsrep_local_state\t1\nwsrep_cluster_status\tnon-Primary\n{own_id}'; }}
