@@ -57,8 +57,12 @@ def _send(preview: Preview, row: PreviewSettings, commit: str, state: str) -> st
     name = f"Anywhere / {row.source.reference}"
     status = statuses.CommitStatus(commit, state, name, link, preview.number * preview.is_fork)
     url, body = statuses.request(preview.host, git_url, preview.repository, status, preview.paths)
+    return _post(url, body, token, builds.settings_of(preview.organization_id).ca)
+
+
+def _post(url: str, body: object, token: str, ca: str) -> str:
     headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
-    client = HttpClient(seconds=10, redirects=3, ca=builds.settings_of(preview.organization_id).ca)
+    client = HttpClient(seconds=10, redirects=3, ca=ca)
     with client.request("POST", url, headers, json.dumps(body).encode(), limit=1 << 20) as response:
         code, answer = response.status, response.read_all()
     if statuses.is_retryable(code, answer):

@@ -29,7 +29,7 @@ from catalog.models import Repository
 from catalog.repositories.client import RepositoryClient
 from services.builds.operations.sources import GitHost
 from services.builds.rules.recipes import Recipe
-from services.previews import operations as previews
+from services.previews import reporting as previews
 from tests.support import receivers
 from tests.support.odd_server import OddServer
 
@@ -52,7 +52,7 @@ CALLERS = {
     "platform/anywhere/machines/issuer_keys.py": issuer_keys._ask,
     "platform/anywhere/signon/adapters.py": lambda url: ask_provider(url, uuid4()),
     "services/builds/operations/sources.py": lambda url: GitHost(Recipe(url=url), "").commit(),
-    "services/previews/operations.py": lambda url: previews._post(url, {}, "token", ""),
+    "services/previews/reporting.py": lambda url: previews._post(url, {}, "token", ""),
 }
 OTHER_CONNECTIONS = {
     "platform/anywhere/accounts/mail.py": "an administrator's mail server",

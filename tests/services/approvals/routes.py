@@ -18,6 +18,8 @@ from services.builds.models import BuildSettings
 from services.core.models import ManagementOffer, Service
 from services.imports.models import ServiceImport
 from services.multicluster.models import StagedChange
+from services.projects.models import CopiedApp
+from services.projects.rules.held_work import IDLE_RELEASE
 from services.standbys.models import Standby
 from tests.services.approvals.conftest import Company
 from tests.services.logins.conftest import with_topics, with_users
@@ -224,6 +226,14 @@ def _staging(company: Company) -> None:
     company.names["environment"] = str(factories.environment(twin, "staging").pk)
 
 
+def _held_work(company: Company) -> None:
+    company.names["environment"] = str(factories.environment(company.db).pk)
+    Service.objects.filter(pk=company.db.pk).update(values={**company.db.values, "release": {"command": IDLE_RELEASE}})
+    app = CopiedApp(service=company.db)
+    app.given, app.held = {}, {"release": "migrate"}
+    app.save()
+
+
 def _fork(company: Company) -> None:
     company.names["preview"] = str(factories.preview(factories.environment(company.db)).pk)
 
@@ -306,6 +316,7 @@ HELD: dict[Key, Call] = {
     (f"{SERVICE}management/", "post"): Call({}, _management_offer),
     (f"{ENVIRONMENT}copy/", "post"): Call({"name": "staging", **TO_STAGING}, _environment),
     (f"{ENVIRONMENT}promote/", "post"): Call({}, _staging),
+    (f"{ENVIRONMENT}accept-credentials/", "post"): Call({}, _held_work),
     (f"{ENVIRONMENT}remove/", "post"): Call({"confirm": "production"}, _environment),
     (f"{ENVIRONMENT}previews/", "put"): Call({"enabled": True, **TO_STAGING}, _environment),
     ("previews/<uuid:preview>/allow/", "post"): Call({"commit": "a" * 7}, _fork),
