@@ -29149,6 +29149,11 @@ components:
         cluster:
           type: string
           format: uuid
+        namespace:
+          type: string
+          minLength: 1
+          maxLength: 63
+          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
         at:
           type: string
           format: date-time
@@ -32376,6 +32381,11 @@ components:
         cluster:
           type: string
           format: uuid
+        namespace:
+          type: string
+          minLength: 1
+          maxLength: 63
+          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
         at:
           type: string
           format: date-time
@@ -32391,11 +32401,6 @@ components:
           type: string
           minLength: 1
           maxLength: 53
-          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
-        namespace:
-          type: string
-          minLength: 1
-          maxLength: 63
           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
       required:
       - name
@@ -35870,6 +35875,10 @@ components:
           items:
             type: string
           description: What switches it on, as path=value.
+        is_for_bound_store:
+          type: boolean
+          description: It is for backups to a bound object store. The portal's backups
+            do not need it.
       required:
       - name
       - settings

@@ -23,7 +23,7 @@ from anywhere.lib.inheritance import Occasion
 from anywhere.operations import actions as operations
 from anywhere.operations.models import ACTIVE, Operation
 from services.approvals import twins
-from services.backups import applications, errors, restore_plans, selectors
+from services.backups import applications, bound_services, errors, restore_plans, selectors
 from services.backups.models import (
     BackupHooks,
     BackupSchedule,
@@ -274,6 +274,7 @@ def request_restore(
     `values` are a merge patch over what `restore_plans.plan` leaves of those values.
     """
     plan = restore_plans.plan(source, cluster, at, values, as_standby=as_standby)
+    bound_services.check_within_reach(source, plan.values, cluster, namespace)
     service, operation = service_requests.request_install(
         source.organization, user, cluster=cluster, version=plan.version, name=name, namespace=namespace,
         plan=plan.state.plan or None, values=plan.values, labels=source.labels,

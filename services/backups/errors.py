@@ -60,6 +60,17 @@ def shares_database(application: str, database: str, path: str) -> InvalidBackup
     )
 
 
+def binding_out_of_reach(other: str, place: str, path: str, original: str) -> InvalidBackupSettings:
+    """Return the error for a restore to a place without a bound service; `original` is its binding, if within reach."""
+    value = f"the value {path}" if path else "its binding"
+    shared = f" To write to the same {other} as the original, set it to {original}." if original else ""
+    return InvalidBackupSettings.of_field(
+        "values",
+        f"The original is bound to {other}, which is not in {place}. Install or restore {other} there first, or "
+        f"change {value}.{shared}",
+    )
+
+
 def import_without_host() -> InvalidBackupSettings:
     """Return the error for an import that would write to a fixed address, such as the old service's."""
     return InvalidBackupSettings.of_field("import_command", "It must connect to $HOST, which is the new service.")

@@ -271,6 +271,14 @@ def procedure_switched_off(service: str, name: str, settings: Sequence[str]) -> 
     return ProcedureNotFound(switched_off(f"The procedure {name}", service, settings))
 
 
+def procedure_of_bound_store(service: str, name: str) -> ProcedureNotFound:
+    """Return the error of a procedure that a person may take for a part of the portal's backups."""
+    return ProcedureNotFound(
+        f"The procedure {name} is for backups to a bound object store, which {service} does not use. Its backups are "
+        f"on its Backups tab, and in `anywhere backups list {service}`."
+    )
+
+
 class ConfirmationMissing(UserFault):
     """Type the service's name to delete its data."""
 

@@ -10042,6 +10042,7 @@ export interface components {
         PlanRestoreRequest: {
             /** Format: uuid */
             cluster?: string;
+            namespace?: string;
             /**
              * Format: date-time
              * @description The newest backup up to it; of an archive, this moment.
@@ -11401,6 +11402,7 @@ export interface components {
         RestoreBackupRequest: {
             /** Format: uuid */
             cluster?: string;
+            namespace?: string;
             /**
              * Format: date-time
              * @description The newest backup up to it; of an archive, this moment.
@@ -11411,7 +11413,6 @@ export interface components {
                 [key: string]: unknown;
             } | string;
             name: string;
-            namespace?: string;
         };
         /** @description How the new service would differ from the old one. */
         RestorePlan: {
@@ -12796,6 +12797,8 @@ export interface components {
             name: string;
             /** @description What switches it on, as path=value. */
             settings: string[];
+            /** @description It is for backups to a bound object store. The portal's backups do not need it. */
+            is_for_bound_store?: boolean;
         };
         /** @description A table with its indexes. */
         Table: {

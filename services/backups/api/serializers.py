@@ -85,6 +85,7 @@ class PlanRestoreIn(In):
     """By default the newest backup is restored, on the cluster of the old service."""
 
     cluster = serializers.UUIDField(required=False)
+    namespace = serializers.RegexField(NAME, max_length=63, required=False)
     at = serializers.DateTimeField(required=False, help_text="The newest backup up to it; of an archive, this moment.")
     values = ValuesField(required=False, help_text="A merge patch over the values that it inherits.")
 
@@ -93,7 +94,6 @@ class RestoreBackupIn(PlanRestoreIn):
     """The new service. By default it is beside the old one, and has the newest backup."""
 
     name = serializers.RegexField(NAME, max_length=53)
-    namespace = serializers.RegexField(NAME, max_length=63, required=False)
 
 
 class ReplacedValueOut(Out):

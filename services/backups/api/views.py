@@ -21,7 +21,7 @@ from anywhere.lib.api.serializers import EmptyIn
 from anywhere.lib.api.views import ApiRequest, ApiView
 from anywhere.operations.api.serializers import OperationOut
 from services.approvals import credentials
-from services.backups import actions, errors, live, restore_plans, selectors
+from services.backups import actions, bound_services, errors, live, restore_plans, selectors
 from services.backups.api.serializers import (
     BackupHooksIn,
     BackupHooksOut,
@@ -183,7 +183,10 @@ class PlanRestore(ApiView):
         """Return the values that the new service would not inherit, and what its data would lack. Nothing changes."""
         source, body = get_service(request.user, id, to="change"), self.read(PlanRestoreIn)
         cluster = get_cluster_by_name(source.organization, str(body.get("cluster", source.cluster_id)))
-        return self.show(RestorePlanOut, restore_plans.plan(source, cluster, body.get("at"), body.get("values")))
+        plan = restore_plans.plan(source, cluster, body.get("at"), body.get("values"))
+        if "namespace" in body:
+            bound_services.check_within_reach(source, plan.values, cluster, body["namespace"])
+        return self.show(RestorePlanOut, plan)
 
 
 class RestoreBackup(ApiView):

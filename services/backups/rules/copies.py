@@ -47,6 +47,11 @@ def _entries(values: Mapping[str, Any], keys: tuple[str, ...] = ()) -> Iterator[
             yield from _entries(value, (*keys, key))
 
 
+def path_with(values: Mapping[str, Any], text: str) -> str:
+    """Return the path of the first value that is this text; "" if there is none outside of lists."""
+    return next((path for path, _, value in _entries(values) if value == text), "")
+
+
 def addresses(domain: Mapping[str, str], own: Mapping[str, Any], merged: Mapping[str, Any]) -> list[Replacement]:
     """Return the domain, the name of the objects, and the fixed ports and addresses, by their usual keys."""
     found = [_removed(path, ADDRESS) for path, key, value in _entries(own) if key in _ADDRESS_KEYS and value]

@@ -299,6 +299,8 @@ def request_procedure(service: Service, user: User | None, name: str) -> Operati
     offered = procedures.offered(row.version.definition, effective_values.merged_values(row))
     chosen = next((one for one in offered if one["name"] == name), None)
     if chosen is None:
+        if name in service_details.procedures_of_bound_store(row):
+            raise errors.procedure_of_bound_store(row.name, name)
         if settings := service_details.switched_off(row, "procedures").get(name):
             raise errors.procedure_switched_off(row.name, name, settings)
         raise errors.procedure_not_found(row.package.title, name, [one["name"] for one in offered])

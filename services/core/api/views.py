@@ -421,7 +421,8 @@ class ServiceProcedures(ApiView):
     def get(self, request: ApiRequest, id: UUID) -> Response:
         """Return the procedures of the service's package."""
         service = access.get_service(request.user, id)
-        off = SwitchedOffOut.rows(service_details.switched_off(service, "procedures"))
+        settings = service_details.switched_off(service, "procedures")
+        off = SwitchedOffOut.rows(settings, service_details.procedures_of_bound_store(service))
         return self.show(ProceduresOut, {"results": service_details.procedures(service), "switched_off": off})
 
 

@@ -140,6 +140,12 @@ def procedures(service: Service) -> list[dict[str, Any]]:
     return offered(service.version.definition, merged_values(service))
 
 
+def procedures_of_bound_store(service: Service) -> list[str]:
+    """Return the hidden procedures for backups to a bound object store, which are not those that the portal takes."""
+    enabled = service.version.definition.get("backups", {}).get("enabled")
+    return [name for name, settings in switched_off(service, "procedures").items() if f"{enabled}=true" in settings]
+
+
 def switched_off(service: Service, part: str) -> dict[str, list[str]]:
     """Return the settings that switch on each of the `procedures`, `pages` or `consoles` that the values hide."""
     definition = service.version.definition if part == "procedures" else definition_with(service, part)

@@ -194,7 +194,7 @@ def download(
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
-    """Save a service's present data in its engine's own format: a pg_dump archive, or Valkey's RDB."""
+    """Save a service's present data in its engine's own format: a pg_dump archive, MariaDB's SQL, or Valkey's RDB."""
     client = connected()
     if file == "-" and sys.stdout.isatty():
         raise errors.CliError("The data is binary", "Redirect it into a file or a pipe.", errors.USAGE)
@@ -250,7 +250,7 @@ def restore(
     if dry_run and own:
         raise errors.CliError("No plan", "A restore from a bound object store has none.", errors.USAGE)
     if not own and (dry_run or not output.options.json):
-        _show_plan(client.post(f"{address}plan/", {"cluster": target["id"], **chosen}))
+        _show_plan(client.post(f"{address}plan/", {"cluster": target["id"], "namespace": body["namespace"], **chosen}))
     if dry_run:
         return errors.DONE
     if own:

@@ -347,13 +347,14 @@ def run(
     wait: WaitForEnd = False,
     timeout: Timeout = 3600,
 ) -> int:
-    """Run a procedure of the package, such as a backup or a repair."""
+    """Run a procedure of the package, such as a repair or a test of failover."""
     client = connected()
     service = client.service(name, cluster, namespace)
     listed = client.get(f"services/{service['id']}/procedures/")
-    offered, off = listed["results"], {one["name"]: one["settings"] for one in listed.get("switched_off", [])}
+    offered, off = listed["results"], {row["name"]: row for row in listed.get("switched_off", [])}
     if not procedure:
-        return _procedures(name, offered, off)
+        advised = {row["name"]: row["settings"] for row in off.values() if not row.get("is_for_bound_store")}
+        return _procedures(name, offered, advised)
     chosen = next((one for one in offered if one["name"] == procedure), None)
     if chosen is None and procedure not in off:  # for one that is switched off, the portal says how to switch it on
         raise errors.procedure_not_found(name, procedure, [one["name"] for one in offered])
@@ -371,7 +372,7 @@ def _procedures(name: str, offered: list[dict[str, Any]], off: dict[str, list[st
         output.table(
             ("NAME", "WHAT", "", "TAKE CARE"),
             rows,
-            f"{name} has no procedure that can be run now." if off else "Its package has no procedures.",
+            f"{name} has no procedure that can be run now." if off else f"{name} has no procedures.",
         )
         for procedure, settings in off.items():
             sets = shlex.join(word for one in settings for word in ("--set", one))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from rest_framework import serializers
@@ -96,11 +96,17 @@ class SwitchedOffOut(Out):
 
     name = serializers.CharField()
     settings = serializers.ListField(child=serializers.CharField(), help_text="What switches it on, as path=value.")
+    is_for_bound_store = serializers.BooleanField(
+        required=False, help_text="It is for backups to a bound object store. The portal's backups do not need it."
+    )
 
     @staticmethod
-    def rows(found: Mapping[str, list[str]]) -> list[dict[str, Any]]:
+    def rows(found: Mapping[str, list[str]], of_bound_store: Sequence[str]) -> list[dict[str, Any]]:
         """Return the rows for settings by name."""
-        return [{"name": name, "settings": settings} for name, settings in found.items()]
+        return [
+            {"name": name, "settings": settings, "is_for_bound_store": name in of_bound_store}
+            for name, settings in found.items()
+        ]
 
 
 class ProceduresOut(Out):

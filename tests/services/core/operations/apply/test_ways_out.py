@@ -39,8 +39,18 @@ def test_a_procedure_that_is_switched_off_says_what_switches_it_on():
     service = service_with(procedures=[{"name": "rebalance", "title": "R", "summary": "", "showIf": CLUSTERED}])
     client = factories.client(service.organization.memberships.get().user)
     address = f"/api/v1/services/{service.pk}/procedures/"
-    off = [{"name": "rebalance", "settings": ["mode=cluster"]}]
+    off = [{"name": "rebalance", "settings": ["mode=cluster"], "is_for_bound_store": False}]
     assert client.get(address).json() == {"results": [], "switched_off": off}
     refused = client.post(f"{address}rebalance/", {}, format="json").json()
     assert refused["code"] == "service.no_such_procedure"
     assert errors.change_command("shop", ["mode=cluster"]) in refused["detail"]
+
+
+def test_a_procedure_for_a_bound_store_points_to_the_portals_backups():
+    declared = {"name": "backup", "title": "B", "summary": "", "showIf": {"path": "backup.enabled", "equals": True}}
+    service = service_with(procedures=[declared], backups={"enabled": "backup.enabled"})
+    client = factories.client(service.organization.memberships.get().user)
+    address = f"/api/v1/services/{service.pk}/procedures/"
+    assert [row["is_for_bound_store"] for row in client.get(address).json()["switched_off"]] == [True]
+    detail = client.post(f"{address}backup/", {}, format="json").json()["detail"]
+    assert "anywhere backups list shop" in detail and "backup.enabled" not in detail
