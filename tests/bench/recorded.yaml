@@ -48,6 +48,9 @@ git_to_url:
   Git to URL: {noise: 0.25, ratio: 1.19}
 import:
   Copy of 500 MB: {noise: 0.25, ratio: 0.97}
+import_memory:
+  Memory for a custom dump of 500 MB: {noise: 0.1, ratio: 1.0}
+  Memory for a plain dump of 500 MB: {noise: 0.1, ratio: 1.01}
 install_throughput:
   install throughput: {noise: 0.15, ratio: 0.839}
 kafka:
