@@ -65,6 +65,13 @@ EXTREMES = {
     "SET('2', '1', 'a b')": ["0", "1", "7"],
     "JSON": ["'null'", """'{"a": [1e308, 18446744073709551615, "it''s \\\\n é"]}'"""],
     "GEOMETRY": ["POINT(0.1e0 + 0.2e0, -1e300)", "ST_GeomFromText('POLYGON((0 0,1 0,1 1,0 0))')"],
+    "POINT": ["POINT(5e-324, 1.7976931348623157e308)"],
+    "LINESTRING": ["ST_GeomFromText('LINESTRING(0 0,0.1 1e300)')"],
+    "POLYGON": ["ST_GeomFromText('POLYGON((0 0,1 0,1 1,0 0))')"],
+    "MULTIPOINT": ["MULTIPOINT(POINT(0, 0), POINT(1, 2))"],
+    "MULTILINESTRING": ["ST_GeomFromText('MULTILINESTRING((0 0,1 1),(2 2,3 3))')"],
+    "MULTIPOLYGON": ["ST_GeomFromText('MULTIPOLYGON(((0 0,1 0,1 1,0 0)))')"],
+    "GEOMETRYCOLLECTION": ["ST_GeomFromText('GEOMETRYCOLLECTION(POINT(1 2),LINESTRING(0 0,1 1))')"],
 }
 OF_MARIADB = {
     "UUID": ["'ffffffff-ffff-4fff-bfff-ffffffffffff'", "'123e4567-e89b-12d3-a456-426655440000'"],
@@ -279,6 +286,20 @@ def test_a_schema_that_does_not_load_is_refused_before_anything_changes(
     assert service.login().sql("SELECT COUNT(*) FROM kept") == ["0"]
     left = "SHOW DATABASES LIKE '% check'; SELECT user FROM mysql.user WHERE user LIKE '% check'"
     assert service.login("admin").sql(left) == []
+
+
+@pytest.mark.parametrize(
+    ("statement", "named"),
+    [
+        ("CREATE TABLE people (name CHAR(9), KEY ((LOWER(name))))", "table `people`"),
+        ("CREATE VIEW lateral_rows AS SELECT b FROM fine, LATERAL (SELECT id AS b) l", "view `lateral_rows`"),
+        ("CREATE PROCEDURE pick() SELECT doc->'$.a' FROM fine", "procedure `pick`"),
+    ],
+)
+def test_the_object_that_does_not_load_is_named(service: Service, mysqld: Login, statement: str, named: str) -> None:
+    source = new_source(mysqld, f"CREATE TABLE fine (id INT, doc JSON); INSERT INTO fine VALUES (1, '1'); {statement}")
+    for verb in ("check", "copy"):
+        assert f"does not load at the {named}: ERROR 1064" in service.importing(verb, source, code=1)
 
 
 def test_a_file_may_name_the_database_of_the_service(service: Service, tmp_path: Path) -> None:

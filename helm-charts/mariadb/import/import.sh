@@ -54,7 +54,7 @@ empty() {
 
 # load_into CLIENT PART COMMAND...: loads the schema or all of what a command prints.
 load_into() {
-  local codes error hint=''
+  local codes error hint='' object=''
   set +e
   "${@:3}" 2>"$work/source" | perl "$here/portable.pl" "$2" 2>"$work/notes" | "$1" "${loading[@]}" >/dev/null 2>"$work/log"
   codes=${PIPESTATUS[*]}
@@ -75,7 +75,9 @@ load_into() {
     'ERROR 4165'*) hint="Only InnoDB tables are replicated. Change the table's engine." ;;
     'ERROR 1064'*) hint="This is not SQL that MariaDB knows. Of MySQL it lacks functional indexes and the operators -> and ->>, among others." ;;
   esac
-  stop "The dump does not load: $error. $hint"
+  [[ ! $error =~ \ at\ line\ ([0-9]+) ]] ||
+    object=$(LC_ALL=C awk -F'\t' -v "line=${BASH_REMATCH[1]}" '$1 == "object" && $2 == line {print " at the " $3}' "$work/notes")
+  stop "The dump does not load$object: $error. $hint"
 }
 
 scratch() { verb scratch "${batch[@]}" "$@"; }
