@@ -302,6 +302,16 @@ def test_the_object_that_does_not_load_is_named(service: Service, mysqld: Login,
         assert f"does not load at the {named}: ERROR 1064" in service.importing(verb, source, code=1)
 
 
+def test_a_vector_that_cannot_be_stored_is_warned_of(service: Service, tmp_path: Path) -> None:
+    fits, too_long = struct.pack("<2f", 0, 1.8e19), struct.pack("<2f", 0, 1.9e19)
+    (file := tmp_path / "vectors.sql").write_text(
+        "SET SQL_MODE='NO_AUTO_VALUE_ON_ZERO';\nCREATE TABLE `t` (\n  `id` int,\n  `v` vector(2) DEFAULT NULL\n);\n"
+        f"INSERT INTO `t` VALUES (1,0x{fits.hex()}),(2,0x{too_long.hex()});\n"
+    )
+    assert "A vector in `t`.`v` whose norm is above 1.8e19 becomes zeros" in service.importing("file", file)
+    assert service.login().sql("SELECT LOWER(HEX(v)) FROM t ORDER BY id") == [fits.hex(), "0" * 16]
+
+
 def test_a_file_may_name_the_database_of_the_service(service: Service, tmp_path: Path) -> None:
     file = tmp_path / "app.sql"
     file.write_text("CREATE TABLE t (id INT);\nINSERT INTO t VALUES (7);\nCREATE VIEW v AS SELECT id FROM app.t;\n")

@@ -152,7 +152,7 @@ SQL
   theirs <"$work/query" | sort >"$work/theirs"
   own <"$work/query" | sort >"$work/own"
   different=$(comm -23 "$work/theirs" "$work/own" | cut -f1 | paste -sd' ' | cut -c-300)
-  [ -z "$different" ] || stop "This service differs from the source in $different. Stop all clients that write to either, and finish again."
+  [ -z "$different" ] || stop "This service differs from the source in $different. Stop all clients that write to either, and finish again. If none writes, see the warnings about these tables."
   awk -F'\t' '{rows += $2} END {printf "note: %d tables with %.0f rows are equal by checksum.\n", NR, rows}' "$work/own"
 }
 

@@ -48,6 +48,8 @@ sub translate_column {
         if m{/\*!80003 SRID [1-9]};
     tell_once('warning: JSON columns become text that is checked to be JSON. It is compared and sorted as text, and not normalized. '
         . 'Write JSON_EXTRACT and JSON_VALUE for -> and ->>.') if /^  (?:$name) json\b/;
+    tell_once("warning: A vector in $table.$column whose norm is above 1.8e19 becomes zeros, since MariaDB cannot store it. Scale such vectors at the source.")
+        if /^  (?:$name) vector\(/;
     tell_once("warning: The default of the FLOAT column $table.$column has six digits in a dump. If it has more at the source, set it again with ALTER TABLE.")
         if /^  (?:$name) float (?:unsigned )?(?:NOT NULL )?DEFAULT '?-?[0.]*(?:\d\.?){6}/;
 }
