@@ -7,6 +7,7 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from typing import Protocol
 
+from anywhere.kubernetes.errors import Unreachable
 from anywhere.kubernetes.port_forward import PodPort
 
 KEEPALIVE_SECONDS = 20.0  # between keep-alives: proxies close idle connections
@@ -60,10 +61,14 @@ class PortStream:
             await asyncio.gather(*tasks, return_exceptions=True)
 
     async def _from_pod(self) -> str:
-        while data := await self.port.read():
-            await self.client.write(data)
-            self.received += len(data)
-            self._moved = self._clock()
+        try:
+            while data := await self.port.read():
+                await self.client.write(data)
+                self.received += len(data)
+                self._moved = self._clock()
+        except Unreachable as error:
+            if error.code != "pod.connection_reset":  # as a server does that closes before it has read everything
+                raise
         return "closed"
 
     async def _to_pod(self) -> str:

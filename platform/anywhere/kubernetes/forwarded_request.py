@@ -13,7 +13,7 @@ import websocket
 
 from anywhere.kubernetes.connection import Call
 from anywhere.kubernetes.errors import GatewayError, TimedOut, Unreachable
-from anywhere.kubernetes.port_forward import BROKEN, DATA, ERROR, LARGEST_WRITE, PROTOCOL
+from anywhere.kubernetes.port_forward import BROKEN, DATA, ERROR, LARGEST_WRITE, PROTOCOL, failure
 from anywhere.kubernetes.responses import Answer
 from anywhere.kubernetes.transport import Transport
 
@@ -27,7 +27,7 @@ class _Received(io.RawIOBase):
     def __init__(self, socket: websocket.WebSocket) -> None:
         self._socket = socket
         self._greeted: set[int] = set()  # channels whose first message, which repeats the port, has arrived
-        self._data, self._has_ended = b"", False
+        self._data, self._has_answered, self._has_ended = b"", False, False
 
     def makefile(self, _: str) -> io.BufferedReader:
         """Return the bytes as a file."""
@@ -46,9 +46,9 @@ class _Received(io.RawIOBase):
             elif message[0] not in self._greeted:
                 self._greeted.add(message[0])
             elif message[0] == ERROR:
-                raise Unreachable("Nothing answers on this port of the pod.", code="pod.port_closed")
+                raise failure(self._has_answered)
             else:
-                self._data = message[1:]
+                self._data, self._has_answered = message[1:], True
         size = min(len(buffer), len(self._data))
         buffer[:size], self._data = self._data[:size], self._data[size:]
         return size

@@ -17,12 +17,20 @@ LARGEST_WRITE = 64 * 1024
 BROKEN = "The connection to the pod broke."
 
 
+def failure(has_answered: bool) -> Unreachable:
+    """Return what a message on the error channel means. Its text differs between container runtimes."""
+    if has_answered:
+        return Unreachable("The pod has reset the connection.", code="pod.connection_reset")
+    return Unreachable("Nothing answers on this port of the pod.", code="pod.port_closed")
+
+
 class PodPort:
     """An open connection. There is no half-close: closing either side ends both directions."""
 
     def __init__(self, socket: aiohttp.ClientWebSocketResponse) -> None:
         self._socket = socket
         self._greeted: set[int] = set()  # channels whose first message, which repeats the port, has arrived
+        self._has_answered = False
 
     async def read(self) -> bytes:
         """Return the next bytes; empty once the pod has closed the connection.
@@ -41,8 +49,9 @@ class PodPort:
             if channel not in self._greeted:
                 self._greeted.add(channel)
             elif channel == ERROR:
-                raise Unreachable("Nothing answers on this port of the pod.", code="pod.port_closed")
+                raise failure(self._has_answered)
             elif data:
+                self._has_answered = True
                 return bytes(data)
 
     async def write(self, data: bytes) -> None:

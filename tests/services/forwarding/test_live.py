@@ -3,9 +3,13 @@
 from __future__ import annotations
 
 import asyncio
+from unittest.mock import AsyncMock, Mock
 
 import pytest
+from aiohttp import WSMessage, WSMsgType
 
+from anywhere.kubernetes.errors import Unreachable
+from anywhere.kubernetes.port_forward import PodPort
 from services.forwarding import live
 from services.forwarding.live import Limits, PortStream
 from tests.support.waiting import PATIENCE
@@ -38,7 +42,7 @@ async def allowed() -> None:
     pass
 
 
-async def run(port: Side, client: Side, limits: Limits = LONG) -> tuple[str, PortStream]:
+async def run(port: Side | PodPort, client: Side, limits: Limits = LONG) -> tuple[str, PortStream]:
     stream = PortStream(port, client, limits, allowed)  # type: ignore[arg-type]
     async with asyncio.timeout(PATIENCE):
         return await stream.run(), stream
@@ -48,6 +52,18 @@ async def test_all_that_the_pod_sent_arrives_before_it_ends():
     client = Side(slow=0.1)
     why, stream = await run(Side(b"a" * 9, b"b", b""), client)
     assert (why, client.heard, stream.received) == ("closed", b"a" * 9 + b"b", 10)
+
+
+async def test_a_reset_closes_the_connection_unless_the_pod_has_never_answered():
+    def pod(*messages: bytes) -> PodPort:
+        frames = [WSMessage(WSMsgType.BINARY, data, None) for data in (b"\0\x38\x15", b"\1\x38\x15", *messages)]
+        return PodPort(Mock(receive=AsyncMock(side_effect=frames)))
+
+    client = Side()
+    why, _ = await run(pod(b"\0bye", b"\1error forwarding port 5432: read: connection reset by peer"), client)
+    assert (why, client.heard) == ("closed", b"bye")
+    with pytest.raises(Unreachable, match="Nothing answers"):
+        await run(pod(b"\1error forwarding port 5432: connect: connection refused"), Side())
 
 
 async def test_the_answer_is_waited_for_when_the_client_has_sent_all(monkeypatch):
