@@ -150,7 +150,8 @@ def test_an_app_is_applied_from_its_export_unchanged_and_has_a_terminal(aw, kube
     termios.tcsetwinsize(theirs, (31, 113))
     settings = termios.tcgetattr(theirs)
     command = [*aw.program, "run", name, "--", "python", "-q"]
-    with subprocess.Popen(command, env=aw.env, stdin=theirs, stdout=theirs, stderr=theirs) as running:
+    outdated = {**aw.env, "COLUMNS": "80", "LINES": "24"}
+    with subprocess.Popen(command, env=outdated, stdin=theirs, stdout=theirs, stderr=theirs) as running:
         try:
             read_until(ours, b">>> ")
             os.write(ours, b"import os, time; print(*os.get_terminal_size(), os.environ['VERSION']); time.sleep(99)\r")

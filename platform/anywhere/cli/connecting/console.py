@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import os
-import shutil
 import signal
 import sys
 import threading
@@ -69,7 +68,7 @@ def _open(name: str, cluster: str, namespace: str, query: dict[str, Any], comman
     is_terminal = sys.stdin.isatty() and sys.stdout.isatty()
     if is_terminal and os.name != "posix":
         raise errors.no_terminal_here()
-    query |= {"tty": str(is_terminal).lower(), **_size()}
+    query |= {"tty": "true", **_size()} if is_terminal else {"tty": "false"}
     session = _Session(client, f"services/{service['id']}/console/", query)
     if command is not None:
         session.send_control(command=command)
@@ -77,8 +76,9 @@ def _open(name: str, cluster: str, namespace: str, query: dict[str, Any], comman
 
 
 def _size() -> dict[str, int]:
-    columns, rows = shutil.get_terminal_size()
-    return {"cols": columns, "rows": rows}
+    """Ask the terminal itself: the variables COLUMNS and LINES do not follow a resize."""
+    columns, rows = os.get_terminal_size(sys.stdout.fileno())
+    return {"cols": columns or 80, "rows": rows or 24}
 
 
 class _Session:
