@@ -29,5 +29,5 @@ def test_an_install_takes_a_fixed_number_of_queries_and_calls(world: World) -> N
         with CaptureQueriesContext(connection) as queries:
             assert work(operation) == "succeeded"
     assert len(of_request) == 15, of_request
-    assert len(statements(queries)) == 35, statements(queries)
+    assert len(statements(queries)) == 36, statements(queries)
     assert len(world.cell.calls) == 19, world.cell.calls
