@@ -10,15 +10,30 @@ import re
 import subprocess
 import time
 from collections.abc import Iterator
+from datetime import datetime
 
 from tests.bench.bench_backups import PATIENCE, PAUSE
 from tests.bench.cluster import install, kubectl, portal_on_cluster, some_namespace, wait_for
 from tests.bench.result import Result
+from tests.support import waiting
 from tests.support.build_sources import address_for_pods
 from tests.support.import_sources import PROGRAMS, outside_server
 
 GOAL, MEGABYTES = 0.9, 500
 PEER = 'createdb -U postgres peer; pg_dump -Fc -Z0 "$0" | pg_restore -U postgres --no-owner -d peer'
+
+
+def seconds_of_copy(space: str) -> float:
+    """Time the copy by the timestamps of its pod's log, since the import itself counts whole seconds."""
+
+    def running() -> list[str]:
+        pods = kubectl("-n", space, "get", "pods", "--field-selector=status.phase=Running", "-o", "name")
+        return [pod for pod in pods.split() if "-copy-" in pod]
+
+    (pod,) = waiting.wait_for(running, "the copy starts", PATIENCE)
+    log = kubectl("-n", space, "logs", pod, "--follow", "--timestamps", seconds=PATIENCE)
+    began, ended = map(datetime.fromisoformat, re.findall(r"(\S+) (?:step: Copying|note: The copy took)", log))
+    return (ended - began).total_seconds()
 
 
 def measure() -> Iterator[Result]:
@@ -41,9 +56,10 @@ def measure() -> Iterator[Result]:
         peer = time.monotonic() - began
         kubectl(*server, "dropdb", "-U", "postgres", "peer"), os.sync()
         began = time.monotonic()
-        wait_for(client, client.post(address, json={"uri": source.uri()}), PATIENCE, PAUSE)
+        started = client.post(address, json={"uri": source.uri()})
+        ours = seconds_of_copy(space)
+        wait_for(client, started, PATIENCE, PAUSE)
         whole = time.monotonic() - began
-        ours = float(re.findall(r"The copy took ([0-9.]+) s", client.get(address).text)[0])
     note = f"with check and comparison {whole:.0f} s; peer: pg_dump | pg_restore; load {os.getloadavg()[0]:.1f}"
     name, met = f"Copy of {MEGABYTES} MB", peer / ours >= GOAL
     yield Result(name, MEGABYTES / ours, MEGABYTES / peer, "MB/s", f"ratio ≥ {GOAL}", met, note)
