@@ -11,6 +11,7 @@ import subprocess
 import time
 from collections.abc import Iterator
 from datetime import datetime
+from statistics import median
 
 from tests.bench.bench_backups import PATIENCE, PAUSE
 from tests.bench.cluster import install, kubectl, portal_on_cluster, some_namespace, wait_for
@@ -19,7 +20,7 @@ from tests.support import waiting
 from tests.support.build_sources import address_for_pods
 from tests.support.import_sources import PROGRAMS, outside_server
 
-GOAL, MEGABYTES = 0.9, 500
+GOAL, MEGABYTES, ROUNDS = 0.9, 500, 5
 PEER = 'createdb -U postgres peer; pg_dump -Fc -Z0 "$0" | pg_restore -U postgres --no-owner -d peer'
 
 
@@ -50,16 +51,22 @@ def measure() -> Iterator[Result]:
         subprocess.run(fill, check=True, capture_output=True, timeout=PATIENCE)
         database = install(client, "postgresql", "db", space, plan="small", values={"resources": {"memory": "1Gi"}})
         server, address = ("-n", space, "exec", "db-0", "--"), f"/api/v1/services/{database}/import/"
-        os.sync()
-        began = time.monotonic()
-        kubectl(*server, "bash", "-eo", "pipefail", "-c", PEER, source.uri(), seconds=PATIENCE)
-        peer = time.monotonic() - began
-        kubectl(*server, "dropdb", "-U", "postgres", "peer"), os.sync()
-        began = time.monotonic()
-        started = client.post(address, json={"uri": source.uri()})
-        ours = seconds_of_copy(space)
-        wait_for(client, started, PATIENCE, PAUSE)
-        whole = time.monotonic() - began
-    note = f"with check and comparison {whole:.0f} s; peer: pg_dump | pg_restore; load {os.getloadavg()[0]:.1f}"
+        peers, copies = [], []
+        for _ in range(ROUNDS):  # a single pair differs by a fifth from the next; each import replaces the last copy
+            os.sync()
+            began = time.monotonic()
+            kubectl(*server, "bash", "-eo", "pipefail", "-c", PEER, source.uri(), seconds=PATIENCE)
+            peers.append(time.monotonic() - began)
+            kubectl(*server, "dropdb", "-U", "postgres", "peer"), os.sync()
+            began = time.monotonic()
+            started = client.post(address, json={"uri": source.uri()})
+            copies.append(seconds_of_copy(space))
+            wait_for(client, started, PATIENCE, PAUSE)
+            whole = time.monotonic() - began
+    ours, peer = median(copies), median(peers)
+    note = (
+        f"medians of {ROUNDS}: {min(copies):.1f} to {max(copies):.1f} s, with check and comparison {whole:.0f} s; "
+        f"peer: pg_dump | pg_restore, {min(peers):.1f} to {max(peers):.1f} s; load {os.getloadavg()[0]:.1f}"
+    )
     name, met = f"Copy of {MEGABYTES} MB", peer / ours >= GOAL
     yield Result(name, MEGABYTES / ours, MEGABYTES / peer, "MB/s", f"ratio ≥ {GOAL}", met, note)
