@@ -11,7 +11,7 @@ from anywhere.clusters.gateways import open_cluster
 from anywhere.clusters.models import Cluster
 from anywhere.kubernetes.errors import GatewayError
 from anywhere.kubernetes.gateway import Ref
-from services.backups import errors
+from services.backups import applications, errors
 from services.backups.rules import copies
 from services.core.models import Service
 from services.core.rules.network.binding_names import qualified
@@ -29,7 +29,9 @@ def check_within_reach(source: Service, values: Mapping[str, Any], cluster: Clus
             is_there = bindings.services_by_secret(cluster, {qualified(secret, home): home})
             written = secret if home == namespace and copies.path_with(values, secret) else qualified(secret, home)
             if secret in used and not is_there and _lacks_secret(cluster, namespace, written):
-                original = qualified(secret, other.namespace) if cluster.pk == other.cluster_id else ""
+                database = applications.database_of(source)  # which an application's copy may not share
+                may_share = cluster.pk == other.cluster_id and not (database and database.service == other)
+                original = qualified(secret, other.namespace) if may_share else ""
                 path = copies.path_with(values, written)
                 raise errors.binding_out_of_reach(other.name, f"{cluster.name}/{home}", path, original)
 

@@ -48,3 +48,11 @@ def test_a_secret_that_was_made_by_hand_is_enough(shop, restore):
         metadata = {"name": "near-binding", "namespace": "trial"}
         gateways.kubernetes.create({"apiVersion": "v1", "kind": "Secret", "metadata": metadata})
     shop.call("post", restore, ELSEWHERE, 202)
+
+
+def test_an_application_is_not_advised_to_share_its_database(shop, restore):
+    version = shop.service("shop", "web").version
+    definition = {**version.definition, "drill": [{"database": "bindings.database"}]}
+    type(version).objects.filter(pk=version.pk).update(definition=definition)
+    refusal = shop.call("post", restore, ELSEWHERE, 422)["detail"]
+    assert "Install or restore near there first" in refusal and "set it to" not in refusal

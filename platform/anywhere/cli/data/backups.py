@@ -250,7 +250,8 @@ def restore(
     if dry_run and own:
         raise errors.CliError("No plan", "A restore from a bound object store has none.", errors.USAGE)
     if not own and (dry_run or not output.options.json):
-        place = {"cluster": target["id"]} | ({"namespace": body["namespace"]} if dry_run else {})
+        is_elsewhere = (target["id"], body["namespace"]) != (source["cluster"]["id"], source["namespace"])
+        place = {"cluster": target["id"]} | ({"namespace": body["namespace"]} if dry_run and is_elsewhere else {})
         _show_plan(client.post(f"{address}plan/", place | chosen))
     if dry_run:
         return errors.DONE

@@ -372,7 +372,7 @@ def _procedures(name: str, offered: list[dict[str, Any]], off: dict[str, list[st
         output.table(
             ("NAME", "WHAT", "", "TAKE CARE"),
             rows,
-            f"{name} has no procedure that can be run now." if off else f"{name} has no procedures.",
+            f"{name} has no procedure that can be run now.",
         )
         for procedure, settings in off.items():
             sets = shlex.join(word for one in settings for word in ("--set", one))
