@@ -120,7 +120,7 @@ def test_a_dump_that_is_cut_short_or_has_several_databases_is_refused(given: str
 )
 def test_a_definition_that_will_behave_otherwise_is_named(column: str, words: str) -> None:
     assert words in portable(f"CREATE TABLE `t` (\n  {column}\n);\n").stderr
-    assert "warning" not in portable("CREATE TABLE `t` (\n  `a` float DEFAULT '1.5'\n);\n").stderr
+    assert portable("CREATE TABLE `t` (\n  `a` float DEFAULT '1.5'\n);\n").stderr == "object\t1\ttable `t`\n"
 
 
 @pytest.mark.parametrize(
