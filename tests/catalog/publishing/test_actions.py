@@ -134,7 +134,7 @@ def test_every_missing_key_of_a_definition_is_named_at_once_and_in_the_manual(pr
     with pytest.raises(InvalidPackage) as refused:
         publish_archive(provider, chart({"package.yaml": "colour: red"}))
     assert {*required, "colour"} <= set(re.findall(r"\w+", refused.value.detail))
-    manual = (ROOT / "docs/how-to/package-a-service.md").read_text()
+    manual = (ROOT / "docs/reference/package-format.md").read_text()
     assert set(re.search(r"Required are `(.+?)`", manual)[1].split()) == required
 
 
