@@ -13,7 +13,7 @@ export default function LimitedPage({ org, limit }: { org: string; limit: Limit 
   return (
     <PageHead
       title={`You are limited to ${limitLabel(limit)}`}
-      lead="This page reaches beyond it. An owner of the organization can lift the limit."
+      lead="This page is outside your access. An owner of the organization can remove the limit."
       acts={
         <ButtonLink variant="main" {...home}>
           Open your services

@@ -51,12 +51,12 @@ export function AutomationSwitchCard({ org, cluster }: { org: string; cluster?: 
                 {pause ? (
                   <PauseText pause={pause} />
                 ) : (
-                  'Policies act on their services. A pause stops them all; running operations and autoscalers go on.'
+                  'Policies are active. Pausing stops all of them; running operations and autoscalers continue.'
                 )}
               </p>
               <div className="row">
                 <Button disabled={!mayOperate} busy={set.isPending} onClick={() => set.mutate({ paused: !paused })}>
-                  {paused ? 'Continue all policies' : 'Pause all policies'}
+                  {paused ? 'Resume all policies' : 'Pause all policies'}
                 </Button>
                 {!mayOperate && <span className="small dim">Owners, members and operators can do this.</span>}
               </div>

@@ -81,15 +81,15 @@ export function StorageDialog({ org, onClose }: { org: string; onClose: () => vo
         />
         {clusters.length > 0 && (
           <div className="field">
-            <label htmlFor={`${id}-cluster`}>Try it from</label>
+            <label htmlFor={`${id}-cluster`}>Test from</label>
             <select id={`${id}-cluster`} className="in" name="cluster">
-              <option value="">{service ? 'Its own cluster' : 'Any cluster that answers'}</option>
+              <option value="">{service ? 'Its own cluster' : 'Any reachable cluster'}</option>
               {clusters.map((one) => (
                 <option key={one.id} value={one.id}>
                   {one.name}
                 </option>
               ))}
-              <option value={NOWHERE}>Nowhere: save it without a check</option>
+              <option value={NOWHERE}>Do not test</option>
             </select>
             <span className="help">{storageTexts.trial}</span>
           </div>

@@ -41,7 +41,7 @@ export function DeleteOrganizationDialog({
       onConfirm={() => remove.mutate()}
     >
       <p>
-        Its settings, its own packages, the recovery key of its backups and its audit trail are deleted for good. Its
+        Its settings, its own packages, the recovery key of its backups and its audit trail are permanently deleted. Its
         members keep their accounts.
       </p>
     </ConfirmDialog>

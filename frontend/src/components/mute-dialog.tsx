@@ -35,7 +35,7 @@ export function MuteDialog({
   return (
     <Dialog title={`Mute alerts of ${name}`} opened onClose={onClose} size="32rem">
       <form className="stack" onSubmit={submit} noValidate>
-        <p className="dim">No messages are sent until then. Alerts still appear on the Alerts page.</p>
+        <p className="dim">No notifications are sent until then. Alerts still appear in the Inbox.</p>
         <Field
           label="Until"
           name="until"

@@ -33,7 +33,7 @@ export function OneTimeLinkDialog({
           <code className="break">{link}</code>
           <div className="row">
             <CopyButton text={link} label="Copy link" />
-            <span className="small dim">It is shown only now.</span>
+            <span className="small dim">It will not be shown again.</span>
           </div>
         </>
       )}

@@ -25,7 +25,7 @@ export function OpenButton({ pages }: { pages: ServicePages }): ReactElement | n
       </a>
     )
   return (
-    <Menu label="Open a page" items={pageItems(pages)}>
+    <Menu label="Open a web UI" items={pageItems(pages)}>
       <Button variant={pages.refusal ? 'plain' : 'main'}>
         <Icon name="external" />
         Open <Icon name="down" />

@@ -44,7 +44,7 @@ export function RemovalList({
       className="gap-top stack"
       style={{ '--gap': 'var(--aw-2)' }}
       role="group"
-      aria-label="What will be deleted and kept"
+      aria-label="What will be deleted and retained"
     >
       {query.data.notes.map((note) => (
         <p key={note} className="note">
@@ -52,7 +52,7 @@ export function RemovalList({
         </p>
       ))}
       {removalOutcomes(query.data, deleteData).map((fate) => (
-        <details key={fate.title} open={fate.title === 'Kept' || fate.items.length <= 8}>
+        <details key={fate.title} open={fate.title === 'Retained' || fate.items.length <= 8}>
           <summary>
             <b>{fate.title}</b> <span className="dim">{count(fate.items.length, 'object')}</span>
           </summary>

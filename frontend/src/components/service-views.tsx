@@ -69,7 +69,7 @@ export function ServiceViews({
         {list('Recently deleted', { state: 'uninstalled' })}
         {!limit && (
           <Link to="/o/$org/volumes" params={{ org }}>
-            Kept volumes
+            Retained volumes
           </Link>
         )}
       </Tabs>

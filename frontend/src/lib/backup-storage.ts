@@ -11,7 +11,7 @@ export const storageTexts = {
   sameCluster: 'It serves only its own cluster, and is lost with it.',
   role: 'It must trust the OIDC provider of each cluster, for the audience anywhere-backups.',
   trial: 'A job there writes, reads and deletes one object before the storage is saved.',
-  works: (cluster: string) => `The backup storage is set, and works from ${cluster}.`,
+  works: (cluster: string) => `The backup storage is set, and was tested from ${cluster}.`,
   unchecked: 'The backup storage is set. It was not checked from a cluster.',
   lostPortal: 'Optional. With it, the services of that portal are listed under Backups, and can be restored.',
   recovered: (count: number, left: number) =>

@@ -23,6 +23,6 @@ export function removalOutcomes(removal: Removal, deleteData: boolean): RemovalO
   const kept = deleteData ? removal.kept : [...removal.data, ...removal.kept]
   return [
     { title: 'Deleted', items: gone },
-    { title: 'Kept', items: kept },
+    { title: 'Retained', items: kept },
   ].filter((fate) => fate.items.length > 0)
 }

@@ -42,7 +42,7 @@ export function useServiceActions(org: string, text: string): Command[] {
 const clusterActions = [
   ['Verify %', '', ['verify a cluster']],
   ['Share % with another organization', '/settings', ['share a cluster', 'quota']],
-  ['Require a second person on %', '/settings', ['approvals', 'four eyes']],
+  ['Require approval on %', '/settings', ['approvals', 'four eyes', 'require a second person']],
   ['Set the app domain of %', '/settings', ['app domain', 'wildcard domain']],
   ['Add-ons of %', '/add-ons', ['monitoring', 'prometheus', 'log store']],
   ['Rename, reconnect or remove %', '/settings', ['rename', 'kubeconfig', 'replace credential', 'remove a cluster']],

@@ -40,7 +40,12 @@ function organizationPages(org: string): Command[] {
   const params = { org }
   const pages: Place[] = [
     { label: 'Stacks', icon: 'services', link: { to: '/o/$org/stacks', params } },
-    { label: 'Kept volumes', icon: 'trash', link: { to: '/o/$org/volumes', params } },
+    {
+      label: 'Retained volumes',
+      icon: 'trash',
+      link: { to: '/o/$org/volumes', params },
+      names: ['kept volumes', 'pvc'],
+    },
     { label: 'Operations', icon: 'terminal', link: { to: '/o/$org/activity/operations', params } },
   ]
   return [...commandsFor(pages, 'Go to'), ...commandsFor(settingsSections(org), 'Settings')]

@@ -92,10 +92,16 @@ export const serviceActions: ServiceAction[] = [
     role: 'member',
     needs: 'backups',
   }),
-  action('Share % under a domain', 'external', 'domain, custom domain, share, url, https', '/settings/networking', {
-    ...running('share', 'member'),
-    needs: 'domain',
-  }),
+  action(
+    'Expose % on a domain',
+    'external',
+    'domain, custom domain, expose, ingress, share, url, https',
+    '/settings/networking',
+    {
+      ...running('share', 'member'),
+      needs: 'domain',
+    },
+  ),
   action('Label %', 'tag', 'label, tag', '', { dialog: 'label', role: 'member' }),
   action('Mute alerts of %', 'bell', 'mute, mute alerts, silence', '', { dialog: 'mute', role: 'operator' }),
   action('Uninstall %', 'trash', 'uninstall, delete, remove', '', { dialog: 'uninstall', role: 'member' }),
@@ -106,10 +112,19 @@ export const serviceActions: ServiceAction[] = [
   }),
   action('Deployments of %', 'clock', 'deployments, deploy, builds', '/deployments', { needs: 'variables' }),
   action('Runs of %', 'play', 'runs, run now, cron', '/runs', { needs: 'runs' }),
-  action('Versions of %', 'box', 'model versions, sign-off, canary, drift, make live', '/versions', {
-    needs: 'models',
+  action(
+    'Versions of %',
+    'box',
+    'model versions, approve, promote, promotion rules, canary, drift, ' +
+      'sign-off, sign off, go live, go-live rules, make live',
+    '/versions',
+    {
+      needs: 'models',
+    },
+  ),
+  action('Backups of %', 'shield', 'backups, back up, test restore, retention, drill, run drill, dump', '/backups', {
+    needs: 'backups',
   }),
-  action('Backups of %', 'shield', 'backups, back up, drill, dump', '/backups', { needs: 'backups' }),
   action('Logs of %', 'eye', 'logs', '/logs'),
   action('Metrics of %', 'meter', 'metrics, queries, slow queries, locks', '/metrics'),
   action('Console of %', 'terminal', 'console, shell, terminal, exec', '/console'),
@@ -119,7 +134,8 @@ export const serviceActions: ServiceAction[] = [
   action(
     'Availability of %',
     'shield',
-    'failover, take over, copies, healing, repair, upkeep',
+    'failover, high availability, promote, promote standby, copies, healing, repair, drift, scheduled maintenance, ' +
+      'take over, takeover, differences, upkeep',
     '/settings/availability',
   ),
   action('Updates of %', 'up', 'updates, major upgrade, maintenance window, release channel', '/settings/updates'),

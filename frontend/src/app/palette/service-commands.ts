@@ -64,9 +64,9 @@ export function serviceCommands(
       (page): Command => ({
         id: `${id}-open-${page.name}`,
         label: `Open ${page.title}`,
-        hint: `A web page of ${name}`,
+        hint: `A web UI of ${name}`,
         icon: 'external',
-        names: ['open', 'open page'],
+        names: ['open', 'open page', 'web ui', 'web page'],
         run: () => void window.open(page.open_path, '_blank', 'noopener'),
       }),
     ),

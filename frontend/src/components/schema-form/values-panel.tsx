@@ -124,7 +124,7 @@ export function ValuesPanel({
       </header>
       <div className="pad stack" style={{ '--gap': 'var(--aw-3)' }}>
         <div className="chips">
-          {chip('difference', 'Difference')}
+          {chip('difference', 'Diff')}
           {chip('all', 'All values')}
           {chip('edit', 'Edit')}
         </div>

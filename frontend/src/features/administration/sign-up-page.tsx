@@ -65,13 +65,13 @@ function SettingsCard({ settings }: { settings: Settings }): ReactElement {
               onChange={(event) => setAdmits(event.target.value as Settings['admits'])}
             >
               <option value="off">Nobody</option>
-              <option value="domains">People of some mail domains</option>
+              <option value="domains">People with an email address at these domains</option>
               <option value="open">Anybody</option>
             </select>
           </div>
           {admits === 'domains' && (
             <Field
-              label="Mail domains"
+              label="Email domains"
               required
               placeholder="example.com, example.org"
               value={domains}
@@ -172,7 +172,7 @@ export function PortalSignUpPage(): ReactElement {
                 <h2 id="limits-head">Sign-up limits</h2>
               </header>
               <div className="pad stack">
-                <p className="dim">A person's organizations share these limits until you lift them under People.</p>
+                <p className="dim">A person's organizations share these limits until you remove them under People.</p>
                 <ul>
                   {settings.limits.map(({ what, most }) => (
                     <li key={what}>

@@ -55,8 +55,8 @@ export function HeldRequestsPage(): ReactElement {
         isEmpty={(rows) => rows.length === 0}
         empty={
           <section className="card">
-            <Empty title="Nothing waits for approval">
-              An owner can require a second person in the settings of a cluster. Requests then appear here.
+            <Empty title="No pending approvals">
+              An owner can require approval in the settings of a cluster. Requests then appear here.
             </Empty>
           </section>
         }

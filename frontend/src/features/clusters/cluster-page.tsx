@@ -58,7 +58,7 @@ function OutdatedAccess({ cluster, org }: { cluster: Cluster; org: string }): Re
           <b>The account in this cluster has the permissions of an earlier version</b>
         </p>
         <p className="dim">
-          Consoles, web pages of services or monitoring may not work. Replacing the credential updates its permissions.
+          Consoles, web UIs of services or monitoring may not work. Replacing the credential updates its permissions.
         </p>
       </div>
       {mayChange && (

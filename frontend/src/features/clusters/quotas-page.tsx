@@ -39,8 +39,8 @@ export function QuotasPage(): ReactElement {
         empty={
           <section className="card">
             <Empty title="No cluster is shared">
-              You can offer a real cluster that is connected as a whole. To be offered one, tell its owner your short
-              name, <b>{org}</b>.
+              You can offer a real cluster that is connected as a whole. To use another organization’s cluster, give its
+              owner your short name, <b>{org}</b>.
             </Empty>
           </section>
         }

@@ -67,7 +67,7 @@ function Review({ code }: { code: string }): ReactElement {
         <dd>
           <b className="mono">{query.data.code}</b>
         </dd>
-        <dt>Calls itself</dt>
+        <dt>Client name</dt>
         <dd className="break">{query.data.name}</dd>
         <dt>Requested</dt>
         <dd className="break">

@@ -217,7 +217,7 @@ function Done({ operation, org }: { operation: Operation; org: string }): ReactE
   if (type === 'volume')
     return (
       <ButtonLink to="/o/$org/volumes" params={{ org }}>
-        All kept volumes
+        All retained volumes
       </ButtonLink>
     )
   if (type === 'cluster' && operation.kind === 'remove')
@@ -261,7 +261,7 @@ function Cancelled({ operation, org }: { operation: Operation; org: string }): R
         {problem?.detail && <p>{problem.detail}</p>}
         {problem?.kept && problem.kept !== problem.detail && (
           <p>
-            <b>Kept:</b> {problem.kept}
+            <b>Current state:</b> {problem.kept}
           </p>
         )}
         {goesOn && operation.kind === 'restart' && (

@@ -90,7 +90,7 @@ function Ready({
         </QueryView>
       ) : asked ? (
         <Empty title={projectTexts.noEnvironment(asked)}>
-          A preview is removed when its pull request closes or its time is over.
+          A preview is removed when its pull request closes or it expires.
         </Empty>
       ) : (
         <Empty

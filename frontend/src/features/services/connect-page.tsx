@@ -113,7 +113,7 @@ function Ready({ connection }: { connection: Connection }): ReactElement {
                 This chart does not say how to connect.{' '}
                 {connection.credential_keys.length > 0
                   ? 'The address and login were detected from its installed objects: check them before you use them.'
-                  : 'Its address was detected, but no login. If it needs one, set it under Settings, Configuration.'}
+                  : 'Its address was detected, but no login. If it needs one, set it under Settings, Advanced.'}
               </p>
             </div>
           </section>

@@ -34,7 +34,7 @@ function Notes({ stack, org }: { stack: Stack; org: string }): ReactElement | nu
           <p>
             <b>{stackTexts.uninstalled}</b>
           </p>
-          <p className="dim">Kept data is reused when the same stack is installed under this name.</p>
+          <p className="dim">Retained data is reused when the same stack is installed under this name.</p>
         </div>
       </section>
     )

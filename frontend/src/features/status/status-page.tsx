@@ -134,7 +134,7 @@ function Operations({ queue }: Pick<PortalStatus, 'queue'>): ReactElement {
 
 function PeriodicWork({ periodic }: Pick<PortalStatus, 'periodic'>): ReactElement {
   return (
-    <Card id="periodic" title="Periodic work">
+    <Card id="periodic" title="Periodic tasks">
       <div className="pad stack">
         {periodic.oldest_since ? (
           <p>

@@ -64,7 +64,7 @@ function Row({
         {sizeText(volume.size) || 'unknown'}
       </td>
       <td data-l="Created">{volume.made_at ? <Moment at={volume.made_at} /> : 'unknown'}</td>
-      <td data-l="Kept since">
+      <td data-l="Retained since">
         <TimeAgo at={volume.kept_since} />
       </td>
       <td data-l="Location">
@@ -92,7 +92,7 @@ export function VolumesPage(): ReactElement {
     <>
       <ServiceViews
         org={org}
-        tab="Kept volumes"
+        tab="Retained volumes"
         lead="Data of services that were uninstalled. Installing the same package under the old name reuses it."
       />
       {error !== null && !query.data && <ProblemPanel problem={error} onRetry={() => void query.refetch()} />}
@@ -111,7 +111,7 @@ export function VolumesPage(): ReactElement {
       {volumes.length > 0 && (
         <section className="card">
           <table className="flat">
-            <TableHead columns={['Volume', 'Service', 'Size', 'Created', 'Kept since', 'Location']} />
+            <TableHead columns={['Volume', 'Service', 'Size', 'Created', 'Retained since', 'Location']} />
             <tbody>
               {volumes.map((volume) => (
                 <Row

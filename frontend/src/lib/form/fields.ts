@@ -55,7 +55,17 @@ export interface FormField {
   secret: boolean
 }
 
-const groupOrder = ['Basics', 'Go-live rules', 'Size', 'Storage', 'Security', 'Network', 'Monitoring', 'Advanced']
+const groupOrder = [
+  'Basics',
+  'Promotion rules',
+  'Go-live rules',
+  'Size',
+  'Storage',
+  'Security',
+  'Network',
+  'Monitoring',
+  'Advanced',
+]
 const isSchema = (value: unknown): value is Schema =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 

@@ -15,7 +15,7 @@ export function ApprovalsCard({ organization }: { organization: Organization }):
   return (
     <section className="card" aria-labelledby="approvals">
       <header>
-        <h2 id="approvals">Sign-offs</h2>
+        <h2 id="approvals">Model approvals</h2>
       </header>
       <div className="pad">
         <label className="row">
@@ -25,10 +25,10 @@ export function ApprovalsCard({ organization }: { organization: Organization }):
             disabled={change.isPending}
             onChange={({ target }) => change.mutate(target.checked)}
           />
-          <span className="grow">Require a second person</span>
+          <span className="grow">Require two approvals</span>
         </label>
         <p className="dim small">
-          Two members must sign off each version of a model, even where its go-live rules ask for none.
+          Two members must approve each version of a model, even if its promotion rules require no approval.
         </p>
         {change.error ? <ProblemPanel problem={change.error} alert /> : null}
       </div>

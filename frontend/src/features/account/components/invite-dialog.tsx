@@ -65,7 +65,7 @@ export function InviteDialog({ org, onClose }: { org: string; onClose: () => voi
           name="email"
           type="email"
           required
-          help="They need no account yet."
+          help="They do not need an account yet."
           errors={fieldErrors(add.error).email}
         />
         <RoleField role={role} onChange={setRole} />

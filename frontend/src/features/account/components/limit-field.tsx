@@ -45,7 +45,7 @@ export function LimitField({ org }: { org: string }): ReactElement | null {
         <LimitOptions names={names} />
       </select>
       <span className="help" id={`${id}-help`}>
-        With an environment, they reach only the services in it.
+        If you choose an environment, they can access only its services.
       </span>
     </div>
   )

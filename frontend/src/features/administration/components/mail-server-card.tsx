@@ -64,7 +64,9 @@ export function MailServerCard({ mail }: { mail: PortalMail }): ReactElement {
         <h2 id="server-head">Mail server</h2>
       </header>
       <form className="pad stack" onSubmit={submit}>
-        {!mail.server && <p className="dim">None is set, so people have to pass links on themselves.</p>}
+        {!mail.server && (
+          <p className="dim">No mail server is set, so invitation and reset links must be shared manually.</p>
+        )}
         {disabled && <p className="dim">ANYWHERE_EMAIL_URL sets this server. Remove it to set one here.</p>}
         <div className="fields">
           <Field label="Host" required placeholder="smtp.example.org" {...field('host')} />

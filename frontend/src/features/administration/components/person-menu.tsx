@@ -104,7 +104,7 @@ function LiftDialog({ person, onClose }: Opened): ReactElement {
     <ConfirmDialog
       title={person.email}
       opened
-      verb="Lift limits"
+      verb="Remove limits"
       busy={lift.isPending}
       problem={lift.error}
       onClose={onClose}
@@ -125,7 +125,7 @@ export function PersonMenu({ person }: { person: PortalPerson }): ReactElement {
       disabled: person.is_active ? undefined : 'Enable the account first.',
       onSelect: () => choose('reset'),
     },
-    ...(person.has_sign_up_limits ? [{ label: 'Lift sign-up limits', onSelect: () => choose('lift') }] : []),
+    ...(person.has_sign_up_limits ? [{ label: 'Remove sign-up limits', onSelect: () => choose('lift') }] : []),
     ...changes
       .filter(({ field, to }) => person[field] !== to)
       .map((change) => ({

@@ -25,7 +25,7 @@ function PlannedStep({ step }: { step: HeldRequest['plan'][number] }): ReactElem
       {step.changes.length > 0 && <FieldChanges changes={step.changes} />}
       {step.values && (
         <>
-          <p className="small dim">Values afterwards</p>
+          <p className="small dim">Resulting values</p>
           <CodeBlock text={step.values} label={`values of ${step.name}`} copy={false} />
         </>
       )}
@@ -63,7 +63,7 @@ export function HeldRequestCard({ org, held }: { org: string; held: HeldRequest 
           Requested by {held.requested_by}, <TimeAgo at={held.created_at} />.{' '}
           {held.state === 'waiting' && (
             <>
-              It waits until <Until at={held.expires_at} />.
+              The request is valid until <Until at={held.expires_at} />.
             </>
           )}
           {held.state === 'outdated' && 'Something has changed since, so nothing was done. It must be requested again.'}

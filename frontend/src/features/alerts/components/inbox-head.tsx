@@ -7,12 +7,12 @@ import { PageHead, Tabs } from '../../../components/page'
 import { useLimit } from '../../../lib/limit'
 
 export function InboxHead({ org }: { org: string }): ReactElement {
-  if (useLimit()) return <PageHead title="Your requests" lead="What you have asked for that needs a second person." />
+  if (useLimit()) return <PageHead title="Your requests" lead="Your requests that need approval." />
   return (
     <>
       <PageHead
         title="Inbox"
-        lead="Alerts, requests that wait for approval, and models that wait for sign-off."
+        lead="Alerts, and requests and model versions that are waiting for approval."
         acts={
           <ButtonLink to="/o/$org/settings/channels" params={{ org }}>
             Notification channels

@@ -77,7 +77,7 @@ export function MutesCard({
     <section className="card" aria-labelledby="mutes-head">
       <header>
         <h2 id="mutes-head">Muted</h2>
-        <span className="faint small">no messages are sent until then</span>
+        <span className="faint small">no notifications are sent until then</span>
       </header>
       <table className="flat">
         <TableHead columns={['Scope', 'Until', 'By']} />

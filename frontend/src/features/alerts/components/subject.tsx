@@ -37,7 +37,7 @@ export function Subject({ alert, org }: { alert: Alert; org: string }): ReactEle
       {alert.page && (
         <>
           {' · '}
-          <Link to={alert.page}>Open its page</Link>
+          <Link to={alert.page}>View details</Link>
         </>
       )}
       {alert.source === 'package' && ` · ${alertTexts.fromPackage}`}

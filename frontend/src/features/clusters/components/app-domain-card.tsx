@@ -7,15 +7,15 @@ import { TextDialog } from './text-dialog'
 
 const dialogs = {
   app_domain: {
-    title: 'Domain of apps',
+    title: 'App domain',
     label: 'Domain',
     help: 'Point its wildcard DNS record at the ingress controller. Existing apps keep their URLs.',
     placeholder: 'apps.example.org',
   },
   app_issuer: {
-    title: 'Certificates of apps',
+    title: 'Certificate issuer',
     label: 'ClusterIssuer',
-    help: 'An issuer of cert-manager. Empty: plain HTTP.',
+    help: 'A cert-manager issuer. Empty: plain HTTP.',
     placeholder: 'letsencrypt',
   },
 }
@@ -26,7 +26,7 @@ export function AppDomainCard({ cluster }: { cluster: Cluster }): ReactElement {
   return (
     <section className="card" aria-labelledby="app-domain">
       <header>
-        <h2 id="app-domain">Domain of apps</h2>
+        <h2 id="app-domain">App domain</h2>
       </header>
       <div className="pad stack">
         <p className="dim break">

@@ -22,12 +22,12 @@ export function ApprovalRuleCard({ cluster: { id, needs_approval } }: { cluster:
       </header>
       <div className="pad stack">
         <p className="dim">
-          {needs_approval ? 'A second person must' : 'For production: have a second person'} approve each install,
-          change, deletion and access to credentials. Lifting the rule needs approval too.
+          {needs_approval ? 'Another member must' : 'For production: require another member to'} approve each install,
+          change, deletion and access to credentials. Turning this off also needs approval.
         </p>
         <div className="row">
           <Button disabled={!isOwner} busy={toggle.isPending} onClick={() => toggle.mutate()}>
-            {needs_approval ? 'Lift the rule' : 'Require a second person'}
+            {needs_approval ? 'Stop requiring approval' : 'Require approval'}
           </Button>
           {!isOwner && <span className="small dim">Owners can do this.</span>}
         </div>

@@ -122,7 +122,7 @@ export function RemoveDialog({ cluster, org, onClose }: Props): ReactElement {
       title={`Remove ${cluster.name}?`}
       opened
       onClose={onClose}
-      verb={full ? 'Remove and forget its services' : 'Remove'}
+      verb={full ? 'Remove and stop managing its services' : 'Remove'}
       danger
       typeName={full ? cluster.name : undefined}
       busy={remove.isPending}
@@ -133,8 +133,8 @@ export function RemoveDialog({ cluster, org, onClose }: Props): ReactElement {
       {full && (
         <p className="gap-top">
           <b>{count(cluster.services_count, 'service runs', 'services run')} here.</b> They keep running in the cluster,
-          but Anywhere forgets them: no health, no changes, no credentials. Uninstall them first to keep the cluster
-          clean.
+          but Anywhere stops managing them: it no longer monitors or changes them, or shows their credentials. Uninstall
+          them first to keep the cluster clean.
         </p>
       )}
     </ConfirmDialog>

@@ -35,7 +35,7 @@ type Setting = keyof typeof dialogs
 
 function shownValue(cluster: Cluster, setting: Setting): string {
   if (cluster[setting]) return cluster[setting]
-  if (setting !== 'dns_domain') return cluster.is_guest ? 'As its host' : 'None'
+  if (setting !== 'dns_domain') return cluster.is_guest ? 'Same as the host' : 'None'
   return cluster.inventory?.dns_domain ? `${cluster.inventory.dns_domain} (detected)` : 'cluster.local (assumed)'
 }
 

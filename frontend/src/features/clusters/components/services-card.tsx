@@ -40,7 +40,7 @@ export function ServicesCard({ cluster, org }: { cluster: Cluster; org: string }
             <>
               <div className="pad stack">
                 {cluster.reachability.reachable === false && (
-                  <p className="small dim">The cluster does not answer, so this may be out of date.</p>
+                  <p className="small dim">The cluster is unreachable, so this may be out of date.</p>
                 )}
                 <HealthTally counts={counts ?? {}} />
               </div>

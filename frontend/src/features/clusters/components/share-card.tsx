@@ -44,13 +44,13 @@ export function ShareCard({ org, share }: { org: string; share: ClusterShare }):
         )}
         <QuotaMeters usage={share.usage} />
         <dl className="kv">
-          <dt>Scratch space</dt>
+          <dt>Ephemeral storage</dt>
           <dd>{sizeText(share.quota.scratch)} for each container</dd>
           <dt>Packages</dt>
           <dd>{share.packages.join(', ') || 'all'}</dd>
           <dt>Domain</dt>
           <dd>{share.domain || 'no ingresses'}</dd>
-          <dt>Reaches</dt>
+          <dt>Egress</dt>
           <dd>{['the internet', ...share.networks].join(', ')}</dd>
           <dt>Pod Security</dt>
           <dd>{share.pod_security}</dd>
@@ -99,7 +99,7 @@ export function ShareCard({ org, share }: { org: string; share: ClusterShare }):
         onConfirm={() => end.mutate()}
       >
         {share.registration
-          ? `The namespace is deleted for good, with ${count(share.usage.services.used, 'service')} and all data in it.`
+          ? `The namespace is permanently deleted, with ${count(share.usage.services.used, 'service')} and all data in it.`
           : 'The offer and its empty namespace are deleted.'}
       </ConfirmDialog>
     </section>

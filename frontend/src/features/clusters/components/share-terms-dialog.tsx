@@ -89,7 +89,7 @@ export function ShareTermsDialog({
           <Field label="Memory limits" required defaultValue={quota.memory} {...named('quota.memory')} />
           <Field label="Storage" required defaultValue={quota.storage} {...named('quota.storage')} />
           <Field
-            label="Scratch space"
+            label="Ephemeral storage"
             help="For each container."
             required
             defaultValue={quota.scratch}

@@ -83,7 +83,7 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
     >
       <div className="stack" style={{ '--gap': 'var(--aw-3)' }}>
         <p>
-          Each package is installed in a scratch namespace, probed, backed up, restored and removed again.
+          Each package is installed in a temporary namespace, probed, backed up, restored and removed again.
           {!(suite.conformance && suite.lose_node) && ' Your own services are not touched.'}
         </p>
         {field('packages', 'Packages', 'Names from the catalogue. For webapp, a small app is built and deployed.')}
@@ -94,20 +94,20 @@ function VerifyDialog({ cluster, org, onClose }: { cluster: Cluster; org: string
         {field('maven_mirror', 'Maven mirror', 'Empty: as set for the cluster.')}
         {option(
           'conformance',
-          'Run the conformance suite',
-          'The replicated plan is killed, scaled and upgraded while a client writes. The package has to offer it.',
+          'Run the conformance tests',
+          'The replicated plan is killed, scaled and upgraded while a client writes. The package must support them.',
         )}
         {suite.conformance &&
           field(
             'soak',
             'Soak steps',
-            'Up to 100 random transitions of one service, in place of the checks. Empty: no soak.',
+            'Up to 100 random changes to one service, instead of the checks. Empty: no soak test.',
           )}
-        {isSoak && field('seed', 'Seed', 'Repeats the steps of an earlier soak. Empty: a random one.')}
+        {isSoak && field('seed', 'Seed', 'Repeats the steps of an earlier soak test. Empty: a random one.')}
         {suite.conformance &&
           option(
             'lose_node',
-            'Lose a node',
+            'Test a node failure',
             isSoak
               ? 'Steps name a node, and wait for you to drain it or turn it off. All else on that node stops too.'
               : 'A step names a node, and waits for you to turn it off and on again. All else on that node stops too.',

@@ -19,7 +19,7 @@ export function capabilities(inventory: ClusterInventory): Capability[] {
   const gpus = inventory.totals?.allocatable.gpu ?? 0
   const list: Capability[] = []
   if (classes.length === 0)
-    list.push({ able: false, text: clusterTexts.noStorage, detail: 'Stateful services do not fit here' })
+    list.push({ able: false, text: clusterTexts.noStorage, detail: 'Stateful services cannot run here' })
   else if (growing.length > 0) list.push({ able: true, text: clusterTexts.volumeExpansion, detail: names(growing) })
   else list.push({ able: true, text: 'Fixed-size volumes', detail: `${names(classes)}; they cannot be expanded` })
   const balancer = inventory.load_balancer
@@ -40,7 +40,7 @@ export function capabilities(inventory: ClusterInventory): Capability[] {
   list.push({
     able: zones.size > 1,
     text: zones.size > 1 ? clusterTexts.zones(zones.size) : 'One zone',
-    detail: zones.size > 1 ? '' : 'If it fails, everything here does',
+    detail: zones.size > 1 ? '' : 'A zone outage affects every service',
   })
   list.push(
     inventory.snapshots

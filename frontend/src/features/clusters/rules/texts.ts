@@ -20,7 +20,7 @@ export const clusterTexts = {
   noBalancerRequested: 'No load balancer requested yet',
   withoutIngress: 'Web services are reached by port-forward',
   measured: 'CPU and memory usage is measured',
-  withoutGpu: 'GPU services do not fit here',
+  withoutGpu: 'GPU services cannot run here',
   empty: 'No cluster yet',
   kubeconfigTooLarge: 'This is larger than 1 MiB. Use what this prints: kubectl config view --raw --flatten --minify',
   validFor: (time: string) => `valid for ${time}`,

@@ -140,7 +140,7 @@ export function AccountCard({ account, org }: { account: ServiceAccount; org: st
       )}
       {account.jobs.length > 0 && (
         <div className="pad stack">
-          <p className="small dim">A trusted job signs in with:</p>
+          <p className="small dim">A trusted CI job signs in with:</p>
           <CodeBlock
             text={`anywhere login --server ${window.location.origin} --service-account ${org}/${name}`}
             label={`sign-in command of ${name}`}

@@ -30,7 +30,7 @@ export function RightsFields({ errors }: { errors?: Record<string, string[]> }):
         </span>
       </div>
       <label className="row">
-        <input type="checkbox" name="scopes" value="credentials" /> Credentials, consoles and forwards
+        <input type="checkbox" name="scopes" value="credentials" /> Credentials, consoles and port forwarding
       </label>
       <div className="field">
         <label htmlFor="rights-cluster">Cluster</label>

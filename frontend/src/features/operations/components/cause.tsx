@@ -273,7 +273,7 @@ export function Cause({ operation, org }: { operation: Operation; org: string })
           <Fault operation={operation} problem={problem} org={org} />
           {problem.kept && (
             <p className="small">
-              <b>Kept:</b> {problem.kept}
+              <b>Current state:</b> {problem.kept}
             </p>
           )}
         </div>

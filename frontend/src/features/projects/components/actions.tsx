@@ -68,7 +68,7 @@ export function Actions({
       ? [
           ...(canPromote && isMain ? [item(environment.name, 'Promote', 'promote')] : []),
           item(environment.name, 'Change its cluster', 'cluster', ofPreview),
-          item(environment.name, 'Forget it', 'forget', ofPreview),
+          item(environment.name, 'Remove from the project', 'forget', ofPreview),
           item(environment.name, 'Remove it with its data', 'remove'),
         ]
       : []),

@@ -67,7 +67,9 @@ export function CopyFields({
                 key={service.name}
                 label={`Data of ${service.name}`}
                 help={
-                  service.is_queue ? 'It may be a queue. The workers of the copy would do its jobs again.' : undefined
+                  service.is_queue
+                    ? 'It may be a queue. The workers of the copy would process its jobs again.'
+                    : undefined
                 }
                 checked={getsData(options, service)}
                 onChange={(isOn) => {
@@ -117,7 +119,7 @@ export function CopyFields({
           </fieldset>
         )}
         <Choice
-          label="Copy the secrets that people gave"
+          label="Copy user-provided secrets"
           help="Such as API keys. Generated passwords are new either way."
           checked={options.secrets}
           onChange={(secrets) => set({ secrets })}

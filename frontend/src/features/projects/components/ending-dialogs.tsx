@@ -54,7 +54,12 @@ export function ForgetDialog({ environment, onClose }: Props): ReactElement {
     return { project: environment.project.name }
   })
   return (
-    <ConfirmDialog title={`Forget ${environment.name}`} verb="Forget" onClose={onClose} {...confirming(forget)}>
+    <ConfirmDialog
+      title={`Remove ${environment.name} from the project`}
+      verb="Remove from the project"
+      onClose={onClose}
+      {...confirming(forget)}
+    >
       The environment leaves the project, and its previews are removed. Its services keep running with their data, and
       stay in the list of services.
     </ConfirmDialog>
@@ -81,7 +86,7 @@ export function RemoveDialog({ environment, onClose }: Props): ReactElement {
       <div className="stack">
         <p className="break">
           {environment.service_count > 0
-            ? `This uninstalls ${names(false)}, and deletes their data for good.`
+            ? `This uninstalls ${names(false)}, and permanently deletes their data.`
             : 'It has no services.'}
         </p>
         {services.some((one) => one.is_outside) && (
@@ -105,8 +110,8 @@ export function DeleteProjectDialog({ project, onClose }: { project: Project; on
       onClose={onClose}
       {...confirming(remove)}
     >
-      The project and its environments are forgotten. Their services keep running with their data, and stay in the list
-      of services.
+      The project and its environments are deleted. Their services keep running with their data, and stay in the list of
+      services.
     </ConfirmDialog>
   )
 }

@@ -72,10 +72,10 @@ function OpenStack({ name, services }: { name: string; services: Placed[] }): Re
   const answers = useQueries({ queries: services.map(({ id }) => ({ ...pagesQuery(id), enabled })) })
   const items = answers.flatMap(({ data, isError }, i): MenuItem[] => {
     const group = services[i]?.name
-    if (isError) return [{ group, label: 'Its web pages', disabled: 'They could not be read' }]
+    if (isError) return [{ group, label: 'Web UIs', disabled: 'They could not be loaded' }]
     return data ? pageItems(data).map((item) => ({ ...item, group })) : []
   })
-  const none = { label: 'Web pages', disabled: answers.some((one) => one.isPending) ? 'Loading' : 'It has none' }
+  const none = { label: 'Web UIs', disabled: answers.some((one) => one.isPending) ? 'Loading' : 'It has none' }
   return (
     <Menu label={`Open ${name}`} items={items.length > 0 ? items : [none]} onOpen={() => setEnabled(true)}>
       <Button small aria-label={`Open ${name}`}>

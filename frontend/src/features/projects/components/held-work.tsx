@@ -20,10 +20,10 @@ export function HeldWork({ environment }: { environment: EnvironmentDetail }): R
   const credentials = [...new Set(environment.held.flatMap((hold) => hold.credentials))]
   if (credentials.length === 0) return null
   return (
-    <section className="note v-suspended" aria-label="Held work">
+    <section className="note v-suspended" aria-label="Paused workers">
       <VerdictIcon verdict="suspended" />
       <div className="grow break held-work">
-        <b>This copy holds work back</b>
+        <b>Workers and release commands are paused in this copy</b>
         {environment.held
           .filter((hold) => hold.credentials.length > 0)
           .map((hold) => (
@@ -32,7 +32,7 @@ export function HeldWork({ environment }: { environment: EnvironmentDetail }): R
               .
             </p>
           ))}
-        <p className="dim">Replace or remove each on the app’s Variables tab, and the work starts.</p>
+        <p className="dim">Replace or remove each on the app’s Variables tab, and they start.</p>
         {mayChange && (
           <p>
             <Button small onClick={() => setAsking(true)}>

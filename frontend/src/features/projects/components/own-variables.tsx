@@ -76,7 +76,7 @@ export function OwnVariables({
   const isReplaceable = (name: string) => !name.startsWith('/') && variables.every((own) => own.name !== name)
   return (
     <fieldset className={badLine ? 'field err' : 'field'}>
-      <legend className="lab">Own variables</legend>
+      <legend className="lab">Variable overrides</legend>
       {variables.map((variable) => (
         <VariableRow
           key={variable.name}

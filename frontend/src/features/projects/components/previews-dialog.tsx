@@ -51,7 +51,7 @@ export function PreviewsDialog({
     >
       <div className="fields">
         <Field
-          label="Most previews at once"
+          label="Maximum concurrent previews"
           help="Further pull requests wait."
           type="number"
           min={1}
@@ -86,7 +86,7 @@ export function PreviewsDialog({
       />
       <Field
         label="Variables for forks and bots (optional)"
-        help="Names, with commas between them. Unless a member trusts it, such a preview gets no other variable."
+        help="Names, separated by commas. Unless a member trusts it, such a preview gets no other variable."
         className="in mono"
         autoComplete="off"
         value={forkVariables}

@@ -9,7 +9,7 @@ import type { Preview } from '../api/previews'
 import { OutsideLink } from './outside-link'
 
 const states: Record<Preview['state'], [VerdictName, string]> = {
-  needs_permission: ['suspended', 'Waits for a member to allow it'],
+  needs_permission: ['suspended', 'Waiting for a member to allow it'],
   waiting: ['degraded', 'Waiting'],
   deploying: ['progressing', 'Deploying'],
   ready: ['healthy', 'Ready'],
@@ -56,7 +56,9 @@ export function PullRequest({
           )}
         </p>
         {preview.problem && <p>{preview.problem}</p>}
-        {preview.is_held && project && <p>It holds work back, because it has the credentials of its source.</p>}
+        {preview.is_held && project && (
+          <p>Its workers and release commands are paused, because it has the credentials of its source.</p>
+        )}
         {preview.report_problem && <p className="small">{preview.report_problem}</p>}
         {preview.app_url && project && (
           <p>

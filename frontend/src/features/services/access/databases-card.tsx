@@ -69,7 +69,7 @@ export function DatabasesCard({ title, main }: { title: string; main?: string })
         )}
       </header>
       {service.cluster.is_practice ? (
-        <p className="pad dim">A practice cluster runs no server that could list them.</p>
+        <p className="pad dim">They cannot be listed on a practice cluster, which runs no real server.</p>
       ) : (
         <QueryView query={query} what={`the ${title.toLowerCase()}`}>
           {(report) => (
@@ -90,7 +90,7 @@ export function DatabasesCard({ title, main }: { title: string; main?: string })
       {isCreating && <CreateDialog onClose={() => setCreating(false)} />}
       {deleted && (
         <DeleteDataDialog noun="database" name={deleted} remove={remove} onClose={() => setDeleted(undefined)}>
-          Its sessions end, and only the restore of a backup brings its data back.
+          Its sessions are closed. Its data can be recovered only from a backup.
         </DeleteDataDialog>
       )}
     </section>

@@ -122,7 +122,7 @@ export function ResetOffsetsDialog({ topic, onClose }: { topic: Topic; onClose: 
           onChange={({ target }) => setGroup(target.value)}
         />
         <div className="field">
-          <label htmlFor={id}>Go on from</label>
+          <label htmlFor={id}>Reset to</label>
           <select
             className="in"
             id={id}
@@ -190,7 +190,7 @@ export function RestoreTopicDialog({ topic, onClose }: { topic?: Topic; onClose:
         <Field
           label="New topic"
           autoComplete="off"
-          help="A name that is free. The volumes need room for its records. It gets no consumer offsets."
+          help="An unused name. The volumes need room for its records. It gets no consumer offsets."
           errors={fieldErrors(restore.error).new_name}
           value={newName}
           onChange={({ target }) => setNewName(target.value)}

@@ -62,7 +62,7 @@ export function TopicsCard(): ReactElement {
       {topic && action === 'Reset offsets' && <ResetOffsetsDialog topic={topic} onClose={close} />}
       {topic && action === 'Delete' && (
         <DeleteDataDialog noun="topic" name={topic.name} remove={remove} onClose={close}>
-          Consumer groups lose their offsets in it, and only a restore brings its records back.
+          Consumer groups lose their offsets in it, and its records can be recovered only from a backup.
         </DeleteDataDialog>
       )}
     </section>

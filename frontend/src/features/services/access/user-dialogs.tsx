@@ -17,7 +17,7 @@ export const accessTexts: Record<string, string> = {
   read: 'Read',
   write: 'Read and write',
   owner: 'Owner',
-  granted: 'Only what SQL grants it',
+  granted: 'Only privileges granted in SQL',
   custom: 'As in the values',
 }
 
@@ -137,19 +137,19 @@ export function RotateDialog({
     >
       <div className="stack">
         <p>
-          A new password is added, {apps.length > 0 && `${formatList(apps)} will restart with it, `}and then the former
-          one ends. Every other client needs the new credentials, whose user name may differ too.
+          A new password is added, {apps.length > 0 && `${formatList(apps)} will restart with it, `}and then the old one
+          is revoked. Every other client needs the new credentials, whose user name may differ too.
         </p>
         {(user ? [user] : users.results).some(({ restarts_servers }) => restarts_servers) && (
           <p>The servers restart in turn, twice. With a single server, clients have to wait meanwhile.</p>
         )}
         {!user && <p>{users.after_leak}</p>}
         <Field
-          label="Minutes for which both passwords work"
+          label="Grace period in minutes"
           type="number"
           min={0}
           max={1440}
-          help="The time that you need to change other clients."
+          help="Both passwords work for this long, so that you can update other clients."
           errors={fieldErrors(rotate.error).overlap_minutes}
           value={overlap}
           onChange={({ target }) => setOverlap(target.value)}

@@ -10,7 +10,7 @@ import { useMayChange } from '../../../lib/session'
 import { useService } from '../use-service'
 import { accessTexts, CreateUserDialog, DeleteUserDialog, RotateDialog, UserCredentialsDialog } from './user-dialogs'
 
-const origins: Record<string, string> = { main: 'main user', binding: 'goes with its binding' }
+const origins: Record<string, string> = { main: 'main user', binding: 'deleted with its binding' }
 
 function Row({ user, users }: { user: ServiceUser; users: ServiceUsers }): ReactElement {
   const { org } = useService()

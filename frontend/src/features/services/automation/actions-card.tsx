@@ -14,7 +14,7 @@ export function ActionsCard({ automation }: { automation: Automation }): ReactEl
   return (
     <section className="card" aria-labelledby="policy-actions">
       <header>
-        <h2 id="policy-actions">Done automatically</h2>
+        <h2 id="policy-actions">Automatic actions</h2>
       </header>
       {overrides
         .filter(({ value, own }) => value !== own)

@@ -31,9 +31,9 @@ function Fields(props: FieldsProps): ReactElement {
 
 export const diskForm: PolicyForm = {
   kind: 'disk',
-  title: 'Disk growth',
+  title: 'Storage autoscaling',
   purpose: 'Expand volumes before they are full, up to a limit.',
-  add: 'Add disk growth',
+  add: 'Add storage autoscaling',
   initial: (_, options) => {
     const { path = '', size = '' } = volumesOf(options)[0] ?? {}
     const [, number, unit] = /^(\d+)([GT]i)$/.exec(size) ?? []

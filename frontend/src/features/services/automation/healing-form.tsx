@@ -33,7 +33,7 @@ function Fields(props: FieldsProps): ReactElement {
       </fieldset>
       <details open={startsOpen}>
         <summary>
-          <Icon name="right" className="chev" /> Choose for each kind of trouble
+          <Icon name="right" className="chev" /> Choose for each kind of failure
         </summary>
         <div className="stack gap-top">
           {playbooks.map(({ name, title, modes }) => (
@@ -54,7 +54,7 @@ function Fields(props: FieldsProps): ReactElement {
 export const healingForm: PolicyForm = {
   kind: 'healing',
   title: 'Healing',
-  purpose: 'Deleted objects are restored, and changes by hand are reported.',
+  purpose: 'Deleted objects are restored, and manual changes are reported.',
   add: 'Add healing',
   isPermanent: true,
   initial: (_, options) => Object.fromEntries(playbooksOf(options).map((one) => [one.name, one.default])),

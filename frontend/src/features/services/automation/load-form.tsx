@@ -15,7 +15,7 @@ function Fields(props: FieldsProps): ReactElement {
       <SpecSelect
         {...props}
         name="component"
-        label="Part"
+        label="Component"
         choices={parts.map(({ component }) => [component, titleOf(component)])}
       />
       {parts.some((part) => part.component === spec.component && !part.is_interchangeable) && (
@@ -35,7 +35,7 @@ function Fields(props: FieldsProps): ReactElement {
         {...props}
         name="target"
         label="Target"
-        help={isResource ? 'In percent of what a replica requests.' : 'What one replica can take.'}
+        help={isResource ? 'As a percentage of a replica’s resource request.' : 'The load that one replica can handle.'}
       />
       <SpecNumber {...props} name="down_after_minutes" label="Scale down after" help="Minutes of lower load." />
     </>
@@ -44,9 +44,9 @@ function Fields(props: FieldsProps): ReactElement {
 
 export const loadForm: PolicyForm = {
   kind: 'load',
-  title: 'Scaling by load',
+  title: 'Autoscaling',
   purpose: 'Add replicas when the load rises, and remove them when it falls.',
-  add: 'Add scaling by load',
+  add: 'Add autoscaling',
   initial: (service, options) => {
     const component = partsOf(options)[0]?.component ?? ''
     const part = service.scaling.find((one) => one.component === component)

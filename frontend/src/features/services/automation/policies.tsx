@@ -20,7 +20,7 @@ export function Policies({ forms, children }: { forms: PolicyForm[]; children?: 
             {automation.pause && (
               <div className="note" role="status">
                 <p className="grow break">
-                  <PauseText pause={automation.pause} /> Continue them in the {automation.pause.scope}’s settings.
+                  <PauseText pause={automation.pause} /> Resume them in the {automation.pause.scope}’s settings.
                 </p>
               </div>
             )}

@@ -54,7 +54,8 @@ function Row({
         <div className="row">
           {(policy.stopped_at || policy.is_yielding) && (
             <Button small busy={goOn.isPending} onClick={() => goOn.mutate(policy.id)}>
-              Continue
+              {' '}
+              Resume
             </Button>
           )}
           {!policy.is_leaving && onChange && (

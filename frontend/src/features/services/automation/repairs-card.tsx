@@ -94,7 +94,7 @@ function RepairDialog({ what, onClose }: { what: Difference[] | Sign; onClose: (
           <p>{what.text}</p>
         )}
         {member && (
-          <p>If the others hold its data, the volume of {member} is deleted for good and a new one is filled.</p>
+          <p>If the others hold its data, the volume of {member} is permanently deleted and a new one is filled.</p>
         )}
         {node && <p>Switch the node off first. If it still runs, two pods write under one name and damage the data.</p>}
       </div>
@@ -110,7 +110,7 @@ export function RepairsCard(): ReactElement {
   return (
     <section className="card" aria-labelledby="repairs">
       <header>
-        <h2 id="repairs">Differences and repairs</h2>
+        <h2 id="repairs">Drift and repairs</h2>
         <Button small className="end" busy={query.isFetching} onClick={() => void query.refetch()}>
           Check again
         </Button>
@@ -123,7 +123,7 @@ export function RepairsCard(): ReactElement {
               <>
                 {query.error ? <ProblemPanel problem={query.error} alert /> : null}
                 {differences.length + signs.length + unchecked.length === 0 && (
-                  <p className="dim">{service.name} is as its release applied it, and needs no repair.</p>
+                  <p className="dim">{service.name} has no drift and needs no repair.</p>
                 )}
                 {signs.map((sign) => (
                   <div className="row" key={sign.text}>
@@ -147,7 +147,7 @@ export function RepairsCard(): ReactElement {
                 )}
                 {differences.some(({ state, what }) => state !== 'open' && what !== 'added') && (
                   <p className="small dim">
-                    The next change of the service applies its values again. To keep something for good, set it there.
+                    The next change of the service applies its values again. To make a change permanent, set it there.
                   </p>
                 )}
                 {unchecked.map((text) => (

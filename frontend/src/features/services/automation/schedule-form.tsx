@@ -93,7 +93,7 @@ function Fields(props: FieldsProps): ReactElement {
         <SpecSelect
           {...props}
           name="component"
-          label="Part"
+          label="Component"
           choices={service.scaling.map(({ component, title }) => [component, title])}
         />
       )}

@@ -38,9 +38,9 @@ function Fields(props: FieldsProps): ReactElement {
 
 export const upkeepForm: PolicyForm = {
   kind: 'upkeep',
-  title: 'Upkeep',
+  title: 'Scheduled maintenance',
   purpose: 'Runs the package’s regular maintenance.',
-  add: 'Add upkeep',
+  add: 'Add scheduled maintenance',
   isPermanent: true,
   initial: (_, options) => ({
     procedure: proceduresOf(options)[0]?.name ?? '',

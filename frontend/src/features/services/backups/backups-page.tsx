@@ -68,7 +68,7 @@ function Settings({ backups }: { backups: Backups }): ReactElement {
         )}
         {backups.keep !== null && (
           <>
-            <dt>Kept</dt>
+            <dt>Retention</dt>
             <dd>The newest {backups.keep}</dd>
           </>
         )}
@@ -87,7 +87,7 @@ function BackupList({ backups, isSecondary }: { backups: Backups; isSecondary: b
   return (
     <section className="card" aria-labelledby="backup-list">
       <header>
-        <h2 id="backup-list">{isSecondary ? 'Backups by its package' : 'Recent backups'}</h2>
+        <h2 id="backup-list">{isSecondary ? 'Package backups' : 'Recent backups'}</h2>
         {!mayChange && <span className="small dim">Owners and members can restore.</span>}
         {mayChange && isActive(service.operation) && <span className="small dim">{serviceTexts.busy}</span>}
         <span className="end row">

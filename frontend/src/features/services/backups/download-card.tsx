@@ -15,7 +15,7 @@ export function DownloadCard(): ReactElement | null {
   return (
     <section className="card" aria-labelledby="download-data">
       <header>
-        <h2 id="download-data">Take it with you</h2>
+        <h2 id="download-data">Export data</h2>
         <Button small className="end" busy={download.isPending} onClick={() => download.mutate(service.id)}>
           Download the data
         </Button>

@@ -14,7 +14,7 @@ export function DrillResult({
   problem?: string
   is_verified?: boolean
 }): ReactElement {
-  if (!at) return <span className="dim">No drill yet</span>
+  if (!at) return <span className="dim">Not tested yet</span>
   const isOnlyRead = !problem && !is_verified
   return (
     <span>

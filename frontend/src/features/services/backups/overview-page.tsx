@@ -55,7 +55,7 @@ function Row({ row, org, onRestore }: { row: BackupSummary; org: string; onResto
       <td data-l="Last backup">
         {last_at ? <TimeAgo at={last_at} /> : <span className="dim">{state === 'own' ? 'See its list' : 'None'}</span>}
       </td>
-      <td data-l="Drill">
+      <td data-l="Test restore">
         <DrillResult {...drill} />
       </td>
       <td className="right">
@@ -115,7 +115,7 @@ export function BackupsOverviewPage(): ReactElement {
         <section className="card">
           {rows.length > 0 ? (
             <table className="flat">
-              <TableHead columns={['Service', 'Backups', 'Last backup', 'Drill']} />
+              <TableHead columns={['Service', 'Backups', 'Last backup', 'Test restore']} />
               <tbody>
                 {rows.map((row) => (
                   <Row key={row.service.id} row={row} org={org} onRestore={() => setChosen(row)} />

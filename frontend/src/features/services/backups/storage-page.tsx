@@ -87,9 +87,9 @@ export function StoragePage(): ReactElement {
                 <dd className="break">{endpoint}</dd>
                 <dt>Name</dt>
                 <dd className="break">{region ? `${bucket} (${region})` : bucket}</dd>
-                <dt>Signs in with</dt>
+                <dt>Authentication</dt>
                 <dd className="break">{role || 'Access keys'}</dd>
-                <dt>Kept</dt>
+                <dt>Retention</dt>
                 <dd>{backupTexts.retention}</dd>
               </dl>
             </section>

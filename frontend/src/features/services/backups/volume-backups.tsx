@@ -48,7 +48,7 @@ function Rows({ rows, isContinuous }: { rows: VolumeBackups['results']; isContin
   return (
     <>
       <table className="flat">
-        <TableHead columns={['Taken', ...(isContinuous ? [] : ['Volume']), 'Size', 'Drill']} />
+        <TableHead columns={['Taken', ...(isContinuous ? [] : ['Volume']), 'Size', 'Test restore']} />
         <tbody>
           {rows.map((row, index) => (
             <tr key={row.snapshot}>
@@ -66,7 +66,7 @@ function Rows({ rows, isContinuous }: { rows: VolumeBackups['results']; isContin
                 </td>
               )}
               <td data-l="Size">{bytes(row.bytes)}</td>
-              <td data-l="Drill" className="break">
+              <td data-l="Test restore" className="break">
                 <DrillResult {...row} at={row.drilled_at} />
               </td>
               <td className="right">
@@ -104,7 +104,7 @@ function Windows({
     <div className="pad">
       {windows.map(({ start, end }) => (
         <p key={start}>
-          Any moment from {fullTime(start)} to {fullTime(end)} can be restored.
+          You can restore to any time from {fullTime(start)} to {fullTime(end)}.
         </p>
       ))}
       {isWritten && <p className="dim">{backupTexts.continuous}</p>}
@@ -151,9 +151,9 @@ function Cards({
     <>
       <section className="card" aria-labelledby="volume-backups">
         <header>
-          <h2 id="volume-backups">{isContinuous ? 'Continuous backups' : 'Backups of its volumes'}</h2>
+          <h2 id="volume-backups">{isContinuous ? 'Continuous backups' : 'Volume backups'}</h2>
           <span className="end row">
-            {results.length > 0 && (status.state === 'on' || !isContinuous) && button('drill', 'Run a drill')}
+            {results.length > 0 && (status.state === 'on' || !isContinuous) && button('drill', 'Test restore')}
             {status.state === 'on' && button('back-up', 'Back up now', 'main')}
             {status.state === 'off' && button('turn-on', 'Turn on backups', 'main')}
           </span>
@@ -201,8 +201,8 @@ function Cards({
           </header>
           <dl className="pad kv">
             <dt>Schedule</dt>
-            <dd>{status.state === 'on' ? `${scheduleText(status.schedule)}, with a weekly drill` : 'Off'}</dd>
-            <dt>Kept</dt>
+            <dd>{status.state === 'on' ? `${scheduleText(status.schedule)}, with a weekly test restore` : 'Off'}</dd>
+            <dt>Retention</dt>
             <dd>{isContinuous ? backupTexts.continuousRetention : backupTexts.retention}</dd>
             <dt>Storage</dt>
             <dd className="break">

@@ -40,7 +40,7 @@ export function AddressesCard({ connection }: { connection: Connection }): React
         {connection.domain && mayChange && (
           <Button small className="end" onClick={() => open({ do: 'share' })}>
             <Icon name="external" />
-            Share the address
+            Expose on a domain
           </Button>
         )}
       </header>

@@ -14,7 +14,7 @@ import { serviceTexts } from '../rules/texts'
 
 const effects: Record<BulkVerb, string> = {
   retry: 'The current version, plan and values of each service are applied again.',
-  uninstall: 'They stop serving immediately, and clients lose their connection. Their volumes are kept.',
+  uninstall: 'They stop serving immediately, and clients lose their connection. Their volumes are retained.',
 }
 
 function Result({ outcome, org }: { outcome: Outcome; org: string }): ReactElement {

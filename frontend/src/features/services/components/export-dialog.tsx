@@ -85,7 +85,7 @@ export function ExportDialog({
   const query = useQuery({ ...exportQuery(service.id, to), enabled: opened })
   return (
     <Dialog title={`Export ${service.name}`} opened={opened} onClose={onClose}>
-      <p>The tool takes over the running release: nothing restarts.</p>
+      <p>The tool adopts the running release: nothing restarts.</p>
       <div className="chips line" role="group" aria-label="Tool">
         {tools.map((tool) => (
           <button

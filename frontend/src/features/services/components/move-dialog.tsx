@@ -11,7 +11,7 @@ import { CarryNotes } from './carry-notes'
 import { useOtherCluster } from './other-cluster'
 
 const methods = {
-  standby: 'A standby takes over',
+  standby: 'A standby is promoted',
   volumes: 'Its volumes are copied',
   install: 'It has no data to copy',
 }
@@ -86,7 +86,7 @@ export function MoveDialog({
       problem={move.error}
       onConfirm={() => follow(move.mutateAsync({ cluster, services }))}
     >
-      <p>It keeps its name, data and passwords. Services that bindings or a stack tie to it move too.</p>
+      <p>It keeps its name, data and passwords. Services that are bound to it or in its stack move too.</p>
       {field}
       {cluster && (
         <QueryView query={plan} what="the plan" skeleton={<Skeleton height="6rem" />}>

@@ -15,7 +15,7 @@ export function RowMenu({ service, org }: { service: ServiceSummary; org: string
   const unknown: MenuItem = {
     label: 'Open',
     icon: 'external',
-    disabled: pages.isError ? 'Its web pages could not be loaded' : 'Loading its web pages',
+    disabled: pages.isError ? 'Its web UIs could not be loaded' : 'Loading its web UIs',
     onSelect: () => undefined,
   }
   return (

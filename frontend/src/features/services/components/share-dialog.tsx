@@ -143,7 +143,7 @@ function ShareForm({
     if (Object.keys(errors).length === 0) onAsk(domainRequest(draft))
   }
   return (
-    <Dialog title={`Share the address of ${service.name}`} opened onClose={onClose} size="36rem">
+    <Dialog title={`Expose ${service.name} on a domain`} opened onClose={onClose} size="36rem">
       <form className="stack" onSubmit={submit} noValidate>
         <p className="dim">
           Anyone who can reach the domain can open the service. Its own authentication is unchanged.
@@ -169,7 +169,7 @@ function ShareForm({
         )}
         {domain.host && <DnsRecords domain={domain} />}
         <footer className="aw-modal-foot">
-          {domain.host && <Button onClick={() => onAsk(null)}>Stop sharing</Button>}
+          {domain.host && <Button onClick={() => onAsk(null)}>Stop exposing</Button>}
           <Button onClick={onClose}>Cancel</Button>
           <Button type="submit" variant="main">
             Continue
@@ -199,8 +199,8 @@ export function ShareDialog({
       <ChangeDialog
         service={service}
         org={org}
-        title={requested ? `Share ${service.name} at ${requested.host}` : `Stop sharing ${service.name}`}
-        verb={requested ? 'Share' : 'Stop sharing'}
+        title={requested ? `Expose ${service.name} at ${requested.host}` : `Stop exposing ${service.name}`}
+        verb={requested ? 'Expose' : 'Stop exposing'}
         request={request}
         isEditing
         onClose={onClose}

@@ -28,7 +28,7 @@ export function UninstalledNote({ service, org }: { service: Service; org: strin
   const follow = useFollow(org)
   const deletion = useDeleteData(service)
   const hasData = service.data_kept.length > 0
-  const noData = service.restorable_until ? 'It had no volumes.' : 'None of its data is kept.'
+  const noData = service.restorable_until ? 'It had no volumes.' : 'None of its data is retained.'
   return (
     <section className="note v-suspended">
       <div className="grow">

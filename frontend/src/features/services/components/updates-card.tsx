@@ -112,7 +112,8 @@ function Next({ policy, onContinued }: { policy: Policy; onContinued: () => void
       {mayChange && (policy.stopped_at || policy.is_yielding) && (
         <div className="row">
           <Button small busy={goOn.isPending} onClick={() => goOn.mutate(policy.id, { onSuccess: onContinued })}>
-            Continue
+            {' '}
+            Resume
           </Button>
         </div>
       )}

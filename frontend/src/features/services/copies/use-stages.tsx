@@ -33,7 +33,7 @@ export function useStages(service: Service, request: ChangeRequest | null): [Sta
             />
             <span className="break">
               {name}
-              {reachable === false && ' (does not answer)'}
+              {reachable === false && ' (unreachable)'}
             </span>
           </label>
         ))}

@@ -26,9 +26,9 @@ function stateOf({ stage, operation, follows, problem, lag_bytes, pause_seconds 
   if (stage === 'new') return 'The check has not passed.'
   if (stage === 'checked') return `Nothing is copied yet. ${pause}`
   if (stage === 'copying') return 'The source was not cleaned up. Start again, or cancel.'
-  if (!follows) return `This is a trial copy, which the finish replaces. ${pause}`
-  if (problem) return `It does not follow the source. ${problem}`
-  return `It follows the source${lag_bytes === null ? '' : `, ${bytes(lag_bytes)} behind`}. ${pause}`
+  if (!follows) return `This is a trial copy, which the cut-over replaces. ${pause}`
+  if (problem) return `It is not replicating from the source. ${problem}`
+  return `It is replicating from the source${lag_bytes === null ? '' : `, ${bytes(lag_bytes)} behind`}. ${pause}`
 }
 
 function Steps({ service, org, latest }: ServiceProps & { latest: Import }): ReactElement {
@@ -43,8 +43,8 @@ function Steps({ service, org, latest }: ServiceProps & { latest: Import }): Rea
   const isBegun = stage === 'copying' || stage === 'copied'
   const questions = {
     finish: {
-      title: `Finish the import into ${service.name}`,
-      verb: 'Finish',
+      title: `Cut over to ${service.name}`,
+      verb: 'Cut over',
       text: 'The source is made read-only where that is possible. What was written to this service so far may be lost.',
       request: finish,
       run: () => follow(finish.mutateAsync(undefined)),
@@ -59,7 +59,7 @@ function Steps({ service, org, latest }: ServiceProps & { latest: Import }): Rea
     cancel: {
       title: 'Cancel the import',
       verb: 'Cancel the import',
-      text: 'What the import has put at the source is removed. The copy stays, unless it is still being made.',
+      text: 'Everything that the import created on the source is removed. The copy stays, unless it is still being made.',
       request: cancel,
       run: () => cancel.mutate(false, { onSuccess: close }),
     },

@@ -40,7 +40,7 @@ export function SourceDialog({ service, org, onClose }: ServiceProps & { onClose
       <QueryView query={query} what="what it imports" skeleton={<Skeleton height="8rem" />}>
         {({ refusal, schemes, takes_files, excludes_schemas }) =>
           refusal ? (
-            <p>This service takes no import now. {refusal}</p>
+            <p>This service cannot import a database now. {refusal}</p>
           ) : (
             <div className="stack">
               <p>
@@ -67,9 +67,9 @@ export function SourceDialog({ service, org, onClose }: ServiceProps & { onClose
               )}
               {excludes_schemas && (
                 <Field
-                  label="Schemas to leave out"
+                  label="Schemas to exclude"
                   autoComplete="off"
-                  help="Optional, with commas between them. The hosting provider's own are left out anyway."
+                  help="Optional, separated by commas. The hosting provider's own schemas are always excluded."
                   errors={schemaFields.flatMap((name) => fieldErrors(check.error)[name] ?? [])}
                   disabled={send.isPending}
                   value={schemasText}

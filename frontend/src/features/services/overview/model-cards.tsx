@@ -21,8 +21,8 @@ export function SignOffNotes({ service, org }: Props): ReactElement {
       {waiting?.map(({ id, number, approvals, approvals_missing: missing }) => (
         <section key={id} className="note v-suspended" role="status">
           <p className="grow">
-            <b>Version {number} is waiting for sign-off.</b> It needs{' '}
-            {count(missing, approvals.length > 0 ? 'more sign-off' : 'sign-off')}.
+            <b>Version {number} is waiting for approval.</b> It needs{' '}
+            {count(missing, approvals.length > 0 ? 'more approval' : 'approval')}.
           </p>
           <ButtonLink small to="/o/$org/services/$id/versions" params={{ org, id: service.id }}>
             Review it
@@ -37,7 +37,7 @@ export function RequestCard({ service, org }: Props): ReactElement {
   return (
     <section className="card" aria-labelledby="request">
       <header>
-        <h2 id="request">A request to try</h2>
+        <h2 id="request">Example request</h2>
         <Link className="end small" to="/o/$org/services/$id/connect" params={{ org, id: service.id }}>
           Login and more examples
         </Link>

@@ -95,7 +95,7 @@ function LastEvents({ service, org }: { service: Service; org: string }): ReactE
   return (
     <section className="card" aria-labelledby="last-events">
       <header>
-        <h2 id="last-events">Last events</h2>
+        <h2 id="last-events">Recent events</h2>
         <Link className="end small" to="/o/$org/services/$id/activity" params={{ org, id: service.id }}>
           All activity
         </Link>

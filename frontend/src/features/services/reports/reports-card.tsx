@@ -70,7 +70,7 @@ export function ReportsCard({ service }: { service: string }): ReactElement | nu
   return (
     <section className="card" aria-labelledby="reports">
       <header>
-        <h2 id="reports">Ask the server</h2>
+        <h2 id="reports">Slow queries and locks</h2>
       </header>
       <div className="pad chips" role="group" aria-label="Report">
         {reports.map((one) => (

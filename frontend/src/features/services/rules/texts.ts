@@ -59,7 +59,7 @@ export const serviceTexts = {
     rollouts: 'Versions that the provider rolls out',
   },
   noBackupBeforeUpdates: 'No backup is taken before an update: its backups are off.',
-  dataKept: (cluster: string, namespace: string) => `Its data is kept in ${cluster}, namespace ${namespace}.`,
+  dataKept: (cluster: string, namespace: string) => `Its data is retained in ${cluster}, namespace ${namespace}.`,
   localAccess: 'On your machine',
   worksInside: 'inside the cluster',
   selected: (services: number) => `${count(services, 'service')} selected`,
@@ -67,9 +67,9 @@ export const serviceTexts = {
   installed: 'Installed',
   rulesNeedMetrics: (rules: number) =>
     `${count(rules, 'rule')} ${pluralize(rules, 'is', 'are')} not evaluated while the metrics of the service are off.`,
-  noRecentEvents: 'Nothing of note in the last 7 days.',
-  noMonitoring: 'Plots need monitoring on this cluster.',
-  adviceStays: 'The amounts become your own values, and stay when you change the plan.',
+  noRecentEvents: 'No notable events in the last 7 days.',
+  noMonitoring: 'Graphs need monitoring on this cluster.',
+  adviceStays: 'The amounts are saved as custom values, and stay when you change the plan.',
   whoMayApplyAdvice: 'Owners and members can apply it.',
   availability: (percent: number, days: number) => `${percent} % available in the last ${days} days`,
   observed: (observed: string, down: string) => `observed for ${observed}, ${down ? `down for ${down}` : 'never down'}`,
@@ -102,12 +102,12 @@ export const credentialTexts: Record<string, string> = {
 export const protectionTexts = {
   noBackups: 'No backups',
   backupsOff: 'If its volumes are lost, so is the data.',
-  backupsNotOffered: 'Its package offers none that the portal can take.',
+  backupsNotOffered: 'Its package does not support backups by the portal.',
   noVolumes: 'It has no volumes to back up.',
   noneTaken: 'Only on demand, and none is on record.',
   lastBackup: (ago: string, limits: string) => `The last one was taken ${ago}. ${limits || 'There is no schedule.'}`,
   scheduled: (when: string) => `${when}. A failed backup raises no alert: check their list.`,
-  failoverNotDeclared: 'This version of its package does not say.',
+  failoverNotDeclared: 'This version of its package does not declare it.',
   noChannel: 'No working channel receives its alerts, so nobody is notified.',
   muted: 'Nobody is notified until the mute ends.',
   rulesNeedMonitoring: 'The alert rules of its package need monitoring.',
@@ -118,9 +118,9 @@ export const protectionTexts = {
 }
 
 export const copyTexts = {
-  none: 'It has no volumes, so it can run on further clusters and be changed there in stages.',
-  stages: 'A copy that does not is rolled back, and the change stops.',
+  none: 'It has no volumes, so it can run on more clusters and be changed there in stages.',
+  stages: 'A copy that becomes unhealthy is rolled back, and the change stops.',
   continue: 'The copies that lack the change get it, one after the other.',
-  undo: 'The copies that have the change are rolled back. One that was edited by hand since is left as it is.',
+  undo: 'The copies that have the change are rolled back. One that was edited manually since is left as it is.',
   replacesAll: (cluster: string) => `This change replaces all values, so it applies only to the copy on ${cluster}.`,
 }

@@ -9,7 +9,7 @@ export function choiceText(updates: Updates): string {
   const { managed } = updates
   if (!updates.automatic && managed)
     return managed.needs_approval
-      ? `${managed.provider} manages this service. Rollouts skip it, because each update needs a second person.`
+      ? `${managed.provider} manages this service. Rollouts skip it, because each update needs approval.`
       : `${managed.provider} manages this service, and installs what it rolls out${whenText(managed.window)}.`
   if (!updates.automatic) return serviceTexts.notifiedOfUpdates
   const when = whenText(updates.window)

@@ -31,8 +31,8 @@ function Offer({ offer }: { offer: MajorUpgrade }): ReactElement | null {
       <div className="pad">
         <p className="dim">
           {offer.upgrade
-            ? `${target} is available. A check comes first, and the data of ${change.current} is kept as a way back.`
-            : `The data of ${target} is kept as a way back, and takes space until you finish the upgrade.`}
+            ? `${target} is available. A check comes first, and the data of ${change.current} is retained for rollback.`
+            : `The data of ${target} is retained for rollback, and takes space until you finish the upgrade.`}
         </p>
         <div className="row gap-top">
           {offer.needs_package && button('package', `Update to package ${offer.needs_package} first`)}

@@ -38,7 +38,10 @@ export function MajorUpgradeDialog({
   const { verb, text } = {
     upgrade: { verb: 'Upgrade to', text: change.summary },
     rollback: { verb: 'Roll back to', text: change.loses },
-    finish: { verb: 'Delete the data of', text: `The servers restart, and there is no way back to ${change.target}.` },
+    finish: {
+      verb: 'Delete the data of',
+      text: `The servers restart, and you can no longer roll back to ${change.target}.`,
+    },
   }[step]
   return (
     <ConfirmDialog
@@ -65,7 +68,7 @@ export function MajorUpgradeDialog({
           <QueryView query={check} what="the check" skeleton={<Note verdict="progressing" text="Checking the data…" />}>
             {({ blockers }) =>
               blockers.length === 0 ? (
-                <Note verdict="healthy" text="The check found no obstacle." />
+                <Note verdict="healthy" text="The check found no problems." />
               ) : (
                 <>
                   <h3>What blocks the upgrade</h3>

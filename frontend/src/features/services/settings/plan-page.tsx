@@ -127,7 +127,7 @@ export function PlanPage(): ReactElement {
           <span className="small dim">{costSentence(service.costs) || sizeSummary(service)}</span>
         </header>
         <div className="pad stack">
-          <PriceNote price={estimate.data?.price} label="Price at its present size" />
+          <PriceNote price={estimate.data?.price} label="Price at its current size" />
           <QueryView query={values} what="the plan" skeleton={<Skeleton height="13rem" />}>
             {(now) => (
               <QueryView

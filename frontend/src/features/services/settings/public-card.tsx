@@ -13,7 +13,7 @@ import { useMayChange } from '../../../lib/session'
 import { publicAccessQuery, useMakePrivate, useMakePublic } from '../api/public-access'
 import { useService } from '../use-service'
 
-const CLEAR_TEXT = 'It is public and admits clients without TLS, so their data crosses the network in clear text.'
+const CLEAR_TEXT = 'It is public and accepts clients without TLS, so their data crosses the network in clear text.'
 type Props = { access: PublicAccess }
 
 function PublicDialog({ access, onClose }: Props & { onClose: () => void }): ReactElement {
@@ -104,7 +104,8 @@ export function PublicCard({ access }: Props): ReactElement {
         onClose={() => setDialog(undefined)}
         onConfirm={() => follow(makePrivate.mutateAsync(undefined))}
       >
-        Clients outside the cluster lose their access. Its public address is given up, and may not come back.
+        Clients outside the cluster lose their access. Its public address is released, and you may not get the same one
+        again.
       </ConfirmDialog>
     </section>
   )

@@ -27,7 +27,7 @@ function Row({ row }: { row: RightSizing['results'][number] }): ReactElement {
       <td data-l="Used" className="num">
         {formatValue(row.used, unit)}
       </td>
-      <td data-l="Advice">
+      <td data-l="Recommended">
         <span>
           {row.advised === null ? 'Keep' : <b className="num">{formatValue(row.advised, unit)}</b>}
           <span className="small dim block-line">{row.reason}</span>
@@ -60,7 +60,7 @@ function Advice({ advice, onRetry }: { advice: RightSizing; onRetry: () => void 
         <table className="flat">
           <thead>
             <tr>
-              {['Resource', 'Requested', 'Used', 'Advice'].map((column) => (
+              {['Resource', 'Requested', 'Used', 'Recommended'].map((column) => (
                 <th key={column} scope="col">
                   {column}
                 </th>
@@ -77,7 +77,7 @@ function Advice({ advice, onRetry }: { advice: RightSizing; onRetry: () => void 
       {Object.keys(advice.values).length > 0 && (
         <div className="pad row">
           <Button disabled={!mayChange} onClick={() => setValues(advice.values as Values)}>
-            Apply the advice
+            Apply the recommendation
           </Button>
           <span className="small dim">{mayChange ? serviceTexts.adviceStays : serviceTexts.whoMayApplyAdvice}</span>
         </div>
@@ -102,7 +102,7 @@ export function RightSizingCard(): ReactElement {
       <header>
         <h2 id="right-sizing">Right-sizing</h2>
       </header>
-      <QueryView query={query} what="the advice" skeleton={<Skeleton height="8rem" />}>
+      <QueryView query={query} what="the recommendation" skeleton={<Skeleton height="8rem" />}>
         {(advice) => <Advice advice={advice} onRetry={() => void query.refetch()} />}
       </QueryView>
     </section>

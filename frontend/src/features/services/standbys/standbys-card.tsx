@@ -69,7 +69,7 @@ function Row({ pair }: { pair: Standby }): ReactElement {
       <td className="right">
         {mayAct && state !== 'promoted' && (
           <Button small onClick={() => setDialog('promote')}>
-            Take over<span className="vh"> with {named(pair.standby)}</span>
+            Promote<span className="vh"> {named(pair.standby)}</span>
           </Button>
         )}{' '}
         {mayAct && isFormerPrimary && (

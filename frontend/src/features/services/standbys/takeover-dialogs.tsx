@@ -22,10 +22,10 @@ export function PromoteDialog({ pair, onClose }: Props): ReactElement {
   const isInDoubt = isForced || pair.problem !== '' || pair.operation?.state === 'failed'
   return (
     <ConfirmDialog
-      title={`Let ${named(pair.standby)} take over?`}
+      title={`Promote ${named(pair.standby)}?`}
       opened
       onClose={onClose}
-      verb="Take over"
+      verb="Promote"
       danger={isForced}
       disabled={isForced && !isOff}
       busy={promote.isPending}
@@ -46,7 +46,7 @@ export function PromoteDialog({ pair, onClose }: Props): ReactElement {
         {isInDoubt && (
           <label className="row">
             <input type="checkbox" checked={isOff} onChange={({ target }) => setOff(target.checked)} />
-            <span className="grow">Take over without the source: I have made sure that it is off</span>
+            <span className="grow">Force the promotion: I have made sure that the source is off</span>
           </label>
         )}
       </div>

@@ -118,7 +118,7 @@ export function SetDialog({
   const reference = referencesIn(value).find((each) => provided.includes(each))
   const valueError = isSecret && value === '' && 'Enter the value of the secret.'
   const help = isSecret
-    ? reference && `A secret arrives as it is typed: ${referenceTo(reference)} is not replaced.`
+    ? reference && `A secret is passed exactly as typed: ${referenceTo(reference)} is not replaced.`
     : `Everybody who sees the service can read it. ${referenceTo('NAME')} stands for a provided variable.`
   const patch = () => {
     setChecked(true)

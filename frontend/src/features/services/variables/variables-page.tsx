@@ -20,7 +20,7 @@ function Row(props: { variable: Variable; provided: ProvidedVariable[]; children
   const { name, value } = props.variable
   const note = (reference: string) => {
     const found = props.provided.find((one) => one.name === reference && reference !== name)
-    if (!found) return 'is not a provided variable, so it arrives as this text'
+    if (!found) return 'is not a provided variable, so it is passed as literal text'
     return found.secret ? `comes from ${found.service?.name ?? found.secret}` : 'is built in'
   }
   return (
@@ -141,7 +141,9 @@ export function VariablesPage(): ReactElement {
           skeleton={<SkeletonCard lines={3} />}
           isEmpty={() => present.length === 0}
           empty={
-            <Empty title="No variables yet">Settings and keys that you add reach the program's environment.</Empty>
+            <Empty title="No variables yet">
+              Settings and keys that you add become environment variables of the program.
+            </Empty>
           }
         >
           {() => (

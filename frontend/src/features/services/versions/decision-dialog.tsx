@@ -21,7 +21,7 @@ export function DecisionDialog({
   const [comment, setComment] = useState('')
   return (
     <ConfirmDialog
-      title={`${decision}${decision === 'Go live' ? ' with' : ''} version ${version.number}?`}
+      title={`${decision} version ${version.number}?`}
       opened
       onClose={onClose}
       verb={decision}

@@ -51,7 +51,7 @@ export function VersionRow({ version }: { version: ModelVersion }): ReactElement
           </small>
           <small className="block-line dim">
             {missing > 0
-              ? `It needs ${count(missing, approvals.length > 0 ? 'more sign-off' : 'sign-off')}.`
+              ? `It needs ${count(missing, approvals.length > 0 ? 'more approval' : 'approval')}.`
               : version.reason}
           </small>
           {operation && (
@@ -64,7 +64,7 @@ export function VersionRow({ version }: { version: ModelVersion }): ReactElement
       <td data-l="Metrics" className="break">
         <Metrics metrics={version.metrics} />
       </td>
-      <td data-l="Signed off by" className="break">
+      <td data-l="Approved by" className="break">
         <div>
           {approvals.length === 0 && <span className="dim">Nobody</span>}
           {approvals.map(({ email, comment }) => (

@@ -15,7 +15,7 @@ import { DriftCard } from './drift-card'
 import { VersionRow } from './version-row'
 import './versions.css'
 
-const signOffs = ['no sign-off', 'sign-off by one person', 'sign-off by two people']
+const signOffs = ['no approval', 'one approval', 'two approvals']
 
 function Configure({ children }: { children: string }): ReactElement | null {
   const { service, org } = useService()
@@ -38,7 +38,7 @@ function GateCard({ gate: { model, problem, results, approvals_needed } }: { gat
   return (
     <section className="card" aria-labelledby="gate">
       <header>
-        <h2 id="gate">Go-live rules</h2>
+        <h2 id="gate">Promotion rules</h2>
         {model && (
           <span className="faint small break">
             of {model}, with {signOffs[approvals_needed]}
@@ -53,7 +53,7 @@ function GateCard({ gate: { model, problem, results, approvals_needed } }: { gat
       )}
       {results.length > 0 ? (
         <table className="flat">
-          <TableHead columns={['Version', 'Stage', 'Metrics', 'Signed off by']} />
+          <TableHead columns={['Version', 'Stage', 'Metrics', 'Approved by']} />
           <tbody>
             {results.map((version) => (
               <VersionRow key={version.id} version={version} />
@@ -64,7 +64,7 @@ function GateCard({ gate: { model, problem, results, approvals_needed } }: { gat
         <p className="pad dim break">
           {model
             ? `No version yet. Add one to the model ${model} in MLflow: it appears here soon after its run ends.`
-            : 'Versions are set by hand. Go-live rules take them from MLflow via thresholds, sign-off and a canary.'}
+            : 'Versions are set manually. Promotion rules take them from MLflow via thresholds, approval and a canary.'}
         </p>
       )}
     </section>

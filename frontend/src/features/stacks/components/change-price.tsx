@@ -30,7 +30,7 @@ export function ChangePrice({
   if (plan.data?.price) return <PriceNote price={plan.data.price} />
   return (
     <>
-      <PriceNote price={running?.price} label="Price at its present size" />
+      <PriceNote price={running?.price} label="Price at its current size" />
       {plan.isFetching && <p className="small dim">Calculating the new price…</p>}
       {plan.isError && <p className="small dim">The new price could not be calculated.</p>}
     </>

@@ -106,7 +106,7 @@ export function OfferCard({ item, provider }: { item: Package; provider: string 
           problem={withdraw.error}
           onConfirm={() => withdraw.mutate(undefined, { onSuccess: close })}
         >
-          You take on no further services. Those that you already manage stay managed.
+          No more services can be put under your management. Those that you already manage stay managed.
         </ConfirmDialog>
       )}
     </TitledCard>

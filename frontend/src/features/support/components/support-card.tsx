@@ -71,7 +71,7 @@ export function SupportCard({ service }: { service: { id: string; name: string; 
           </>
         ) : (
           <p className="dim">
-            Show this service to {service.provider}, who publishes the package, for a limited time.
+            Share diagnostics with {service.provider}, who publishes the package, for a limited time.
             {!mayChange && ' Owners and members can ask for support.'}
           </p>
         )}

@@ -17,7 +17,7 @@ export const actionKinds: Record<ActionName, ActionKind> = {
   retry: { label: 'Retry', effect: 'The version and values that were last requested are applied again.' },
   rollback: {
     label: 'Roll back',
-    effect: 'The failed change, or else the last update, is taken back.',
+    effect: 'The failed change, or else the last update, is rolled back.',
     needsMember: true,
     refusal: ({ choices }) => choices.rollback_version === null && 'There is nothing to roll back.',
   },

@@ -17,7 +17,7 @@ const amounts = [
   [
     'per_storage_month',
     'Per GiB-month of storage',
-    'A month is 730 hours. Also charged for data that was kept after an uninstall.',
+    'A month is 730 hours. Also charged for data that is retained after an uninstall.',
   ],
 ] as const
 

@@ -2,5 +2,5 @@
 
 export const usageTexts = {
   empty: (month: string) => `No usage in ${month}`,
-  keptData: 'kept data',
+  keptData: 'retained data',
 }

@@ -1,5 +1,5 @@
 /** UI strings for the kept volumes page. */
 
 export const volumeTexts = {
-  empty: 'No volumes are kept',
+  empty: 'No retained volumes',
 }

@@ -11,16 +11,16 @@ export type Playbook = {
 export const levels: { title: string; text: string; modeOf: (playbook: Playbook) => string }[] = [
   {
     title: 'Repair what is safe',
-    text: 'Deleted objects are restored and failed pods are cleared away. Everything else is reported.',
+    text: 'Deleted objects are restored and failed pods are deleted. Everything else is reported.',
     modeOf: (playbook) => playbook.default,
   },
   {
-    title: 'Repair all that it can',
-    text: 'It also reverts changes by hand, rolls back a change that crashes, and rebuilds a pod whose disk is lost.',
+    title: 'Repair everything possible',
+    text: 'It also reverts manual changes, rolls back a change that crashes, and rebuilds a pod whose disk is lost.',
     modeOf: ({ modes }) => (modes.includes('act') ? 'act' : 'suggest'),
   },
-  { title: 'Only report', text: 'Trouble is reported, and a person starts the repair.', modeOf: () => 'suggest' },
-  { title: 'Off', text: 'The service is examined only when a person asks.', modeOf: () => 'off' },
+  { title: 'Only report', text: 'Problems are reported, and you start the repair.', modeOf: () => 'suggest' },
+  { title: 'Off', text: 'The service is checked only on request.', modeOf: () => 'off' },
 ]
 type Level = (typeof levels)[number]
 

@@ -23,4 +23,4 @@ export const outcomeOf = ({ outcome }: PolicyAction) =>
   outcomes[outcome] ?? { verdict: 'progressing' as const, word: 'Running' }
 
 export const overrideText = ({ value, own }: Automation['overrides'][number]): string =>
-  `is ${value}, set by a policy. Your own value is ${own}; changing it makes it yours again.`
+  `is ${value}, set by a policy. Your own value is ${own}; changing it overrides the policy’s value.`

@@ -3,16 +3,16 @@ export const backupTexts = {
   otherValues: 'Optional, as YAML. They are merged over the values that it inherits.',
   off: (service: string) => `${service} has no backups`,
   noStore: (cluster: string) => `Backups go to an object store, and ${cluster} has none yet.`,
-  offer: 'Backups are taken each night, encrypted, and drilled weekly. No pod restarts.',
-  retention: 'All of two days, then 7 daily, 4 weekly and 6 monthly',
+  offer: 'Encrypted backups are taken every night, with a weekly test restore. No pod restarts.',
+  retention: 'Every backup for 2 days, then 7 daily, 4 weekly and 6 monthly',
   continuousOffer:
-    'With backups, all writes are archived and encrypted, so any moment can be restored. A weekly drill tests them.',
-  continuous: 'Later writes are archived too. The end moves with each check of the archive, every ten minutes.',
-  download: 'Its present data, in the format that the tools of its engine read anywhere. The audit trail records it.',
+    'With backups, all writes are archived and encrypted, so you can restore to any point in time. A test restore runs weekly.',
+  continuous: 'Later writes are archived too. The latest restorable time is updated every ten minutes.',
+  download: 'A dump of the current data, in the engine’s standard format. The download is recorded in the audit trail.',
   continuousRetention: 'The backups of the last days, with all writes since',
   restarts: 'Its servers restart once, which closes their connections. Existing backups stay.',
   momentRestored: (service: string) =>
-    `A new service gets the data, values and passwords that ${service} had at that moment. ${service} is not changed.`,
+    `A new service gets the data, values and passwords that ${service} had at that time. ${service} is not changed.`,
   hooks:
     'A database may not open a copy of its files. With hooks, its export is backed up instead. They run with the ' +
     'image, variables and Secrets of its container: take passwords from those.',
@@ -23,7 +23,7 @@ export const backupTexts = {
   chooseOne: 'Choose the service whose backup becomes a new service.',
   noData: 'No service has volumes',
   nothingToRestore: 'There is no backup to restore',
-  simulated: 'On a practice cluster no data is copied, and sizes and counts are made up.',
+  simulated: 'On a practice cluster no data is copied, and sizes and counts are simulated.',
   noneYet: 'No backup yet',
   onRecord: 'Taken from the portal; scheduled ones are not listed here.',
   untouched: (service: string) =>

@@ -34,7 +34,7 @@ export function Legend({
             </svg>
             <MiddleEllipsis text={line.label} />
             <b className="num">{formatValue(line.values[place], unit)}</b>
-            {isFar(line) && <span className="faint">above the plot</span>}
+            {isFar(line) && <span className="faint">above the graph</span>}
           </li>
         ))}
       </ul>

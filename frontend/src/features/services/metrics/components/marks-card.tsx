@@ -21,7 +21,7 @@ export function MarksCard({ marks, org, service }: { marks: MetricMark[]; org: s
     <section className="card" aria-labelledby="marks">
       <header>
         <h2 id="marks">Operations and health changes</h2>
-        <span className="faint small">marked in the plots</span>
+        <span className="faint small">annotated on the graphs</span>
       </header>
       <div className="pad">
         <ol className="time exact">

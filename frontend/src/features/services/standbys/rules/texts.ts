@@ -4,18 +4,18 @@ export const named = ({ name, cluster }: Standby['primary']): string => `${name}
 
 export const standbyStates = {
   starting: ['progressing', 'Starting'],
-  following: ['healthy', 'Following'],
-  behind: ['degraded', 'Behind'],
+  following: ['healthy', 'Replicating'],
+  behind: ['degraded', 'Lagging'],
   unknown: ['unknown', 'Lag unknown'],
-  promoting: ['progressing', 'Takeover begun'],
-  promoted: ['healthy', 'Has taken over'],
+  promoting: ['progressing', 'Promoting'],
+  promoted: ['healthy', 'Promoted'],
 } as const
 
 export const standbyTexts = {
-  purpose: 'A standby on another cluster follows this service, and can take over from it.',
-  created: 'It has the same size and passwords, and is read-only until it takes over.',
+  purpose: 'A standby on another cluster replicates this service, and can be promoted to replace it.',
+  created: 'It has the same size and passwords, and is read-only until it is promoted.',
   planned: 'Writes pause, usually for less than a minute. No acknowledged write is lost.',
-  forced: 'What the standby cannot get from the source is lost. If it still runs, both take writes.',
-  held: 'The source stays stopped, so that only one of them takes writes.',
-  released: 'It starts with the data that it had and takes writes again. They never reach its successor.',
+  forced: 'Writes that have not reached the standby are lost. If the source is still running, both accept writes.',
+  held: 'The source stays stopped, so that only one of them accepts writes.',
+  released: 'It starts with the data that it had and accepts writes again. They are not replicated to the new primary.',
 }

@@ -71,7 +71,7 @@ function Row({
         type="button"
         className="link-btn num"
         aria-pressed={isSelected}
-        title="Show the state at this moment"
+        title="Show the state at this time"
         onClick={() => onMoment(Date.parse(entry.at))}
       >
         <Instant at={entry.at} />

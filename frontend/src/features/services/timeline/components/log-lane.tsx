@@ -14,7 +14,7 @@ export function LogLane({
 }): ReactElement {
   if (logs === null) return <div className="lane logged waiting">Counting lines…</div>
   if (logs === 'failed' || logs.state === 'unreachable') return <div className="lane logged unread">Unavailable</div>
-  if (logs.state === 'no_lines') return <div className="lane logged unread">No lines kept</div>
+  if (logs.state === 'no_lines') return <div className="lane logged unread">No lines retained</div>
   const most = Math.max(...logs.lines.map((count) => count ?? 0), 1)
   const seconds = (to - from) / 1000 // browsers clip coordinates beyond 33 million, so milliseconds cannot be used
   const bar = (counts: (number | null)[], name: string) =>

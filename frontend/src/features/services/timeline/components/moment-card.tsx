@@ -40,12 +40,12 @@ export function MomentCard({
         <h2 id="moment" className="grow">
           At <Instant at={time} />
         </h2>
-        <button type="button" className="icon-btn" aria-label="Clear the moment" onClick={onClose}>
+        <button type="button" className="icon-btn" aria-label="Clear the selected time" onClick={onClose}>
           <Icon name="x" />
         </button>
       </header>
       <div className="pad stack">
-        {held.length === 0 && <p className="dim">No data for this moment.</p>}
+        {held.length === 0 && <p className="dim">No data for this time.</p>}
         <ul className="held">
           {held.map((entry) => {
             const verdict = entry.verdict ?? severityVerdict[entry.severity]

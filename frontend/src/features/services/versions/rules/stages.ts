@@ -7,7 +7,7 @@ export const stages = {
   building: ['progressing', 'Building'],
   starting: ['progressing', 'Starting'],
   canary: ['progressing', 'Canary'],
-  promoting: ['progressing', 'Going live'],
+  promoting: ['progressing', 'Promoting'],
   live: ['healthy', 'Live'],
   retired: ['suspended', 'Retired'],
   rejected: ['degraded', 'Rejected'],
@@ -17,23 +17,23 @@ export const stages = {
 } as const
 
 export const decisions = {
-  'Sign off': [
+  Approve: [
     'approve',
-    'Once it has all sign-offs, it is built and gets traffic. Your sign-off holds only for these files.',
+    'Once it has all approvals, it is built and gets traffic. Your approval applies only to these files.',
   ],
   Reject: ['reject', 'It gets no more traffic, and the live version stays.'],
   Stop: ['reject', 'All requests fail until another version is live. None can start while the pods of this one fail.'],
-  'Go live': ['promote', 'The canary ends early, and this version gets all requests.'],
+  Promote: ['promote', 'The canary ends early, and this version gets all requests.'],
   Restore: ['promote', 'It has been live before, so it gets all requests as soon as it has started.'],
-  Retry: ['promote', 'It goes through thresholds, sign-off and canary again.'],
+  Retry: ['promote', 'It goes through thresholds, approval and canary again.'],
 } as const
 export type Decision = keyof typeof decisions
 
 export function decisionsFor(version: ModelVersion, email: string, isUnhealthy: boolean): Decision[] {
   const { stage, approvals, approvals_missing } = version
   if (stage === 'live') return isUnhealthy ? ['Stop'] : []
-  if (stage === 'canary') return ['Go live', 'Reject']
-  if (approvals_missing > 0 && !approvals.some((one) => one.email === email)) return ['Sign off', 'Reject']
+  if (stage === 'canary') return ['Promote', 'Reject']
+  if (approvals_missing > 0 && !approvals.some((one) => one.email === email)) return ['Approve', 'Reject']
   if (stage === 'waiting' || stages[stage][0] === 'progressing') return ['Reject']
   return [version.was_live ? 'Restore' : 'Retry']
 }
