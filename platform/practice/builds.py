@@ -8,7 +8,7 @@ from practice.cluster import SimulatedCluster
 from practice.kinds import Obj
 from practice.restic import FAILURE
 
-NOTE = "This build is not really run here: no source is fetched, and the commit and the image are made up."
+NOTE = "This build is simulated: no source is fetched, and the commit and the image are made up."
 
 
 def _is_build(pod: Obj) -> bool:

@@ -8,27 +8,24 @@ from typing import Any
 
 from aiohttp import web
 
-from practice import consoles, model_registry, simulated
+from practice import consoles, model_registry, simulated, topics
 from practice.cluster import SimulatedCluster
+from practice.kinds import Obj
 
 PROTOCOLS = ("v5.channel.k8s.io", "v4.channel.k8s.io")
 STATUS = 3
 
 
-async def serve(raw: web.Request, cluster: SimulatedCluster, command: tuple[str, ...]) -> web.WebSocketResponse:
+async def serve(
+    raw: web.Request, cluster: SimulatedCluster, pod: Obj, command: tuple[str, ...]
+) -> web.WebSocketResponse:
     """Serve an exec request: send the command's output and exit status over a WebSocket."""
     socket = web.WebSocketResponse(protocols=PROTOCOLS)
     await socket.prepare(raw)
     if raw.transport is not None:
         cluster.connections.add(raw.transport)
     try:
-        done = simulated.simulate(command)
-        if printed := model_registry.answer(command):
-            done = simulated.SimulatedResult(output=[(simulated.STDOUT, printed)])
-        if cluster.settings.fail == "command":
-            done = simulated.SimulatedResult(
-                1, 0, [(simulated.STDERR, "The practice cluster is set to fail commands.\n")]
-            )
+        done = _result(cluster, pod, command)
         if raw.query.get("stdin") == "true" and simulated.has_program(command) and not done.exit_code:
             code = await consoles.talk(socket, tty=raw.query.get("tty") == "true")
             done = simulated.SimulatedResult(code)
@@ -43,6 +40,14 @@ async def serve(raw: web.Request, cluster: SimulatedCluster, command: tuple[str,
     finally:
         cluster.connections.discard(raw.transport)
     return socket
+
+
+def _result(cluster: SimulatedCluster, pod: Obj, command: tuple[str, ...]) -> simulated.SimulatedResult:
+    if cluster.settings.fail == "command":
+        return simulated.SimulatedResult(1, 0, [(simulated.STDERR, "The practice cluster is set to fail commands.\n")])
+    if printed := model_registry.answer(command):
+        return simulated.SimulatedResult(output=[(simulated.STDOUT, printed)])
+    return topics.answer(cluster, pod, command) or simulated.simulate(command)
 
 
 async def _wait(socket: web.WebSocketResponse, seconds: float) -> None:

@@ -9,7 +9,7 @@ from aiohttp import WSMsgType, web
 from practice import simulated
 
 STDIN, CLOSE = 0, 255
-GREETING = "This is a practice cluster: nothing runs here, and this console is simulated. Leave it with exit.\r\n"
+GREETING = "This is a practice cluster: nothing runs here, and this console is simulated. Type exit to leave.\r\n"
 NOT_RUN = "{command} is not run here."
 PROMPT = "practice$ "
 INTERRUPT, END, ERASE = "\x03", "\x04", "\x7f\b"

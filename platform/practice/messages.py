@@ -56,6 +56,7 @@ class ApiAnswer:
     content_type: str = "application/json"
     stream: AsyncIterator[bytes] | None = None
     command: tuple[str, ...] = ()  # to be run in a container
+    pod: dict[str, Any] = field(default_factory=dict)  # of that container
     port: int = 0  # to be forwarded
     is_open: bool = True  # whether anything listens on `port`
     headers: dict[str, str] = field(default_factory=dict)

@@ -23,7 +23,7 @@ PAGE = f"""\
 <!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <title>{TITLE}</title>
 <body style="font: 1rem/1.5 system-ui; margin: 3rem auto; max-width: 34rem; padding: 1rem">
-<h1>{TITLE}</h1><p>{NOTICE}</p><p>On a real cluster the service's own page is here.</p></body></html>
+<h1>{TITLE}</h1><p>{NOTICE}</p><p>On a real cluster, the service's web UI opens here.</p></body></html>
 """
 _HTTP = re.compile(rb"(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) ")
 

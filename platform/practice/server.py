@@ -106,7 +106,7 @@ class Server:
         if request.method in _WRITES and _spend(cluster, "drop_after_request"):
             return _cut(raw)
         if answer.command:
-            return await commands.serve(raw, cluster, answer.command)
+            return await commands.serve(raw, cluster, answer.pod, answer.command)
         if answer.port:
             return await ports.serve(raw, cluster, answer.port, answer.is_open)
         if answer.stream is not None:

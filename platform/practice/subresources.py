@@ -51,7 +51,7 @@ def _from_container(
     cluster: SimulatedCluster, request: Request, user: Identity, target: ApiTarget, pod: Obj
 ) -> ApiAnswer:
     if target.sub == "exec":
-        return ApiAnswer(command=readings.command_of(pod, request.query, request.headers))
+        return ApiAnswer(command=readings.command_of(pod, request.query, request.headers), pod=pod)
     if target.sub == "portforward":  # over WebSocket it needs the verb get as well as create
         cluster.access.check(user, "get", target.resource, target.namespace or "", target.name, target.sub)
         port = ports.port_of(request.query, request.headers)

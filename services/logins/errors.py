@@ -21,7 +21,7 @@ TOPIC_NOT_IN_BACKUPS = (
     "Its backups leave out the records of {}, so they would be lost. Include them, or skip the backup (--skip-backup)."
 )
 NO_RECORDS_IN_BACKUPS = "Records are not restored while they are left out of its backups."
-NO_TOPICS_IN_PRACTICE = "A practice cluster runs no server that could have topics."
+NO_RECORDS_IN_PRACTICE = "Topics on a practice cluster are simulated and have no records. Connect a real cluster."
 
 
 class AccessRefused(ConflictFault):

@@ -33,8 +33,6 @@ def why_not(service: Service, part: str = "users") -> str:
     if part not in service.version.definition:
         is_offered = part in service_details.definition_with(service, part)
         return errors.NEEDS_UPDATE if is_offered else errors.NOT_DECLARED.format(part)
-    if part == "topics" and service.cluster.is_practice:
-        return errors.NO_TOPICS_IN_PRACTICE
     if effective_values.is_standby(service):
         return errors.IS_STANDBY
     return "" if service.is_running else errors.NOT_RUNNING

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 
-from practice import builds, events, images, pods, restic
+from practice import builds, events, images, pods, restic, topics
 from practice.clock import seconds, stamp
 from practice.cluster import SimulatedCluster
 from practice.controllers import blockers, containers
@@ -187,6 +187,8 @@ def _end(cluster: SimulatedCluster, entry: Entry, pod: Obj, now: str) -> None:
         cluster.controllers.forget(entry.uid, "crash")
         cluster.controllers.moment(entry.uid, "crash")
         return
+    if not worst:
+        topics.declare(cluster, pod)
     status = pod["status"]
     status["phase"] = "Failed" if worst else "Succeeded"
     for row, code in zip(status["containerStatuses"], codes, strict=True):

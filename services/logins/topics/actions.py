@@ -30,6 +30,12 @@ def check_changeable(service: Service) -> None:
         check(service, "change_topic", None)
 
 
+def check_has_records(service: Service) -> None:
+    """Raise AccessRefused on a practice cluster, whose topics have neither records nor consumer groups."""
+    if service.cluster.is_practice:
+        raise errors.AccessRefused(errors.NO_RECORDS_IN_PRACTICE)
+
+
 def _locked(service: Service) -> Service:
     check_changeable(row := lock_present(service))
     return row
@@ -74,6 +80,7 @@ def request_offset_reset(
     service: Service, user: User, *, name: str, group: str, to: str, partition: int | None
 ) -> Operation:
     """Return the operation that sets where a stopped consumer group goes on in a topic."""
+    check_has_records(service)
     given = {"name": name, "group": group, "to": to, "partition": "all" if partition is None else str(partition)}
     where = name if partition is None else f"partition {partition} of {name}"
     row, summary = _locked(service), f"Reset the offsets of {group} in {where} to {to}"
@@ -83,7 +90,7 @@ def request_offset_reset(
 @transaction.atomic
 def request_restore(service: Service, user: User, *, name: str, new_name: str, at: datetime | None) -> Operation:
     """Return the operation that makes a new topic from one in the newest backup up to a time."""
-    row = _locked(service)
+    check_has_records(row := _locked(service))
     if "importTopic" not in backups.hooks_of(row):
         raise errors.AccessRefused(errors.NO_RECORDS_IN_BACKUPS)
     newest = backups.newest_of_each_volume(row, at)

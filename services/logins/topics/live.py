@@ -17,7 +17,7 @@ from services.core.models import Service
 from services.core.operations.procedures.pods import CommandTarget
 from services.core.operations.release import ownership
 from services.logins import errors, selectors
-from services.logins.topics import rules
+from services.logins.topics import actions, rules
 
 SECONDS, MOST_BYTES = 55, 2**20
 
@@ -28,6 +28,7 @@ def check_reader(service: Service, user: User) -> None:
         check(service, user)
     if (reason := selectors.why_not(service, "topics")) not in ("", errors.IS_STANDBY):
         raise errors.AccessRefused(reason)
+    actions.check_has_records(service)
 
 
 def latest_records(service: Service, user: User, *, name: str, partition: int | None, count: int) -> dict[str, Any]:

@@ -77,7 +77,8 @@ def _report(service: Service, name: str) -> dict[str, Any]:
 
 
 def _ask(service: Service, report: Mapping[str, Any], command: Sequence[str], *arguments: str) -> str:
-    if service.cluster.is_practice:
+    lists_topics = report["name"] == "databases" and "topics" in service.version.definition
+    if service.cluster.is_practice and not lists_topics:  # only topics are simulated
         raise errors.NoReport(errors.PRACTICE)
     if service.state != ServiceState.PRESENT or service.suspension:
         raise errors.NoReport(errors.NOT_RUNNING)

@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import type { Connection, Service } from '../../api/types'
 import { CodeBlock } from '../../components/code-block'
+import { NeedsRealCluster } from '../../components/needs-real-cluster'
 import { Empty, QueryView, SkeletonCard } from '../../components/states'
 import { useMayChange } from '../../lib/session'
 import { connectionQuery } from './api/get-connection'
@@ -85,6 +86,11 @@ function Ready({ connection }: { connection: Connection }): ReactElement {
   return (
     <div className="split">
       <div className="stack" style={{ '--gap': 'var(--aw-5)' }}>
+        {service.cluster.is_practice && (
+          <NeedsRealCluster className="note">
+            <b>This is a practice cluster.</b> No server listens at these addresses, so clients cannot connect.
+          </NeedsRealCluster>
+        )}
         {outside && <ClearTextNote />}
         {connection.credential_keys.length > 0 &&
           (mayChange ? (
@@ -128,16 +134,6 @@ function Ready({ connection }: { connection: Connection }): ReactElement {
                 The address works inside {service.cluster.name}. With its kubeconfig, kubectl can also forward a port.
               </p>
               {connection.port_forward && <CodeBlock text={connection.port_forward} label="the port-forward command" />}
-            </div>
-          </section>
-        )}
-        {service.cluster.is_practice && (
-          <section className="note">
-            <div>
-              <p>
-                <b>This is a practice cluster</b>
-              </p>
-              <p className="dim">Nothing listens at these addresses; they show what a real cluster would return.</p>
             </div>
           </section>
         )}

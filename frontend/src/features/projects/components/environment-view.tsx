@@ -17,6 +17,7 @@ import { useAddItems } from './actions'
 import { CopyDialog } from './copy-dialog'
 import { ClusterDialog, ForgetDialog, RemoveDialog } from './ending-dialogs'
 import { Graph } from './graph'
+import { IsPractice } from './graph-box'
 import { Health } from './health'
 import { HeldWork } from './held-work'
 import { PreviewOrigin, PreviewsCard } from './previews-card'
@@ -95,7 +96,9 @@ export function EnvironmentView({
       {environment.is_copy && <HeldWork environment={environment} />}
       {expiresAt && <PreviewOrigin project={project} environment={environment} />}
       {services.length > 0 ? (
-        <Graph services={services} />
+        <IsPractice.Provider value={cluster.is_practice}>
+          <Graph services={services} />
+        </IsPractice.Provider>
       ) : (
         !isActive(operation) && <NoServices environment={environment} />
       )}

@@ -1,10 +1,11 @@
 /** A box of the graph: one service, or a stack with its members. Its text says all that the lines show. */
 import { useQueries } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { type ReactElement, useState } from 'react'
+import { createContext, type ReactElement, useContext, useState } from 'react'
 import { Button } from '../../../components/button'
 import { Icon } from '../../../components/icon'
 import { Menu, type MenuItem } from '../../../components/menu'
+import { SimulatedUrl } from '../../../components/needs-real-cluster'
 import { pageItems } from '../../../components/open-button'
 import { Tile } from '../../../components/tile'
 import { TextWithTimes } from '../../../components/time'
@@ -19,8 +20,12 @@ import { OutsideLink } from './outside-link'
 /** The names of all services of the environment, by ID. */
 export type Names = Map<string, string>
 
+/** Whether the environment is on a practice cluster. */
+export const IsPractice = createContext(false)
+
 function ServiceFacts({ service, names }: { service: Placed; names: Names }): ReactElement {
   const org = useOrg()
+  const isPractice = useContext(IsPractice)
   const { operation, verdict } = service
   const isRunning = isActive(operation)
   return (
@@ -49,11 +54,7 @@ function ServiceFacts({ service, names }: { service: Placed; names: Names }): Re
           <TextWithTimes text={service.reason} />
         </p>
       )}
-      {service.url && (
-        <p>
-          <OutsideLink href={service.url} />
-        </p>
-      )}
+      {service.url && <p>{isPractice ? <SimulatedUrl url={service.url} /> : <OutsideLink href={service.url} />}</p>}
       {service.bound_to.length > 0 && (
         <p className="small dim">Uses {formatList(service.bound_to.flatMap((id) => names.get(id) ?? []))}</p>
       )}

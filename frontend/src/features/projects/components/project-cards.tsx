@@ -4,6 +4,7 @@ import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Project } from '../../../api/types'
 import { EnvironmentDot } from '../../../components/environment-dot'
+import { SimulatedUrl } from '../../../components/needs-real-cluster'
 import { TimeAgo } from '../../../components/time'
 import { count } from '../../../lib/format'
 import { environmentLink } from '../../../lib/projects'
@@ -28,9 +29,7 @@ function Card({ org, project }: { org: string; project: Project }): ReactElement
           <Health environment={main} />
         </div>
         {app?.url && (
-          <p>
-            <OutsideLink href={app.url} />
-          </p>
+          <p>{main?.cluster.is_practice ? <SimulatedUrl url={app.url} /> : <OutsideLink href={app.url} />}</p>
         )}
         {app?.deployed_at && (
           <p className="small dim">

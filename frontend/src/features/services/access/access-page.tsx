@@ -40,7 +40,11 @@ export function AccessPage(): ReactElement {
           {users.results.length > 0 && <UsersCard users={users} />}
           {users.has_topics && <TopicsCard />}
           {databases && !users.has_topics && (
-            <DatabasesCard title={databases.title} main={users.refusal ? undefined : users.databases[0]} />
+            <DatabasesCard
+              title={databases.title}
+              declared={users.databases}
+              main={users.refusal ? undefined : users.databases[0]}
+            />
           )}
           {automation && <PolicyCard form={rotationForm} automation={automation} />}
         </>

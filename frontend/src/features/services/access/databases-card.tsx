@@ -5,6 +5,7 @@ import { Button } from '../../../components/button'
 import { ConfirmDialog } from '../../../components/dialog'
 import { Field } from '../../../components/field'
 import { FormProblem, fieldErrors } from '../../../components/form-problem'
+import { NeedsRealCluster } from '../../../components/needs-real-cluster'
 import { QueryView } from '../../../components/states'
 import { useFollow } from '../../../lib/follow'
 import { useMayChange } from '../../../lib/session'
@@ -51,7 +52,15 @@ function CreateDialog({ onClose }: { onClose: () => void }): ReactElement {
 }
 
 /** `main` is the main database, if databases can be created and deleted. */
-export function DatabasesCard({ title, main }: { title: string; main?: string }): ReactElement {
+export function DatabasesCard({
+  title,
+  declared,
+  main,
+}: {
+  title: string
+  declared: string[]
+  main?: string
+}): ReactElement {
   const { service } = useService()
   const query = useQuery({ ...reportQuery(service.id, 'databases'), enabled: !service.cluster.is_practice })
   const mayChange = useMayChange() && main !== undefined
@@ -69,7 +78,10 @@ export function DatabasesCard({ title, main }: { title: string; main?: string })
         )}
       </header>
       {service.cluster.is_practice ? (
-        <p className="pad dim">They cannot be listed on a practice cluster, which runs no real server.</p>
+        <NeedsRealCluster className="pad dim">
+          {declared.length > 0 && `Configured: ${declared.join(', ')}. `}A practice cluster runs no real server that
+          could list its {title.toLowerCase()}.
+        </NeedsRealCluster>
       ) : (
         <QueryView query={query} what={`the ${title.toLowerCase()}`}>
           {(report) => (

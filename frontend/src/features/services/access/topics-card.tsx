@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { type ReactElement, useState } from 'react'
 import { Button } from '../../../components/button'
 import { Menu } from '../../../components/menu'
+import { NeedsRealCluster } from '../../../components/needs-real-cluster'
 import { QueryView } from '../../../components/states'
 import { useMayChange } from '../../../lib/session'
 import { reportQuery } from '../api/reports'
@@ -21,6 +22,7 @@ export function TopicsCard(): ReactElement {
   const remove = useDeleteTopic(service.id)
   const mayChange = useMayChange()
   const [{ action, topic }, open] = useState<{ action?: (typeof actions)[number] | 'Create'; topic?: Topic }>({})
+  const isSimulated = service.cluster.is_practice
   const close = () => open({})
   return (
     <section className="card" aria-labelledby="topics">
@@ -28,7 +30,7 @@ export function TopicsCard(): ReactElement {
         <h2 id="topics">Topics</h2>
         {mayChange && (
           <div className="row end">
-            <Button small onClick={() => open({ action: 'Restore' })}>
+            <Button small disabled={isSimulated} onClick={() => open({ action: 'Restore' })}>
               Restore a topic
             </Button>
             <Button small onClick={() => open({ action: 'Create' })}>
@@ -47,6 +49,8 @@ export function TopicsCard(): ReactElement {
                   label={`Actions of ${name}`}
                   items={actions.map((label) => ({
                     label,
+                    disabled:
+                      isSimulated && label !== 'Change' && label !== 'Delete' ? 'Needs a real cluster' : undefined,
                     danger: label === 'Delete',
                     onSelect: () => open({ action: label, topic: { name, partitions: Number(partitions), settings } }),
                   }))}
@@ -56,6 +60,12 @@ export function TopicsCard(): ReactElement {
           />
         )}
       </QueryView>
+      {isSimulated && (
+        <NeedsRealCluster className="pad dim">
+          These topics are simulated. You can create, change and delete them, but they have no records to read or
+          restore.
+        </NeedsRealCluster>
+      )}
       {(action === 'Create' || action === 'Change') && <TopicDialog topic={topic} onClose={close} />}
       {action === 'Restore' && <RestoreTopicDialog topic={topic} onClose={close} />}
       {topic && action === 'Latest records' && <RecordsDialog topic={topic} onClose={close} />}

@@ -4,19 +4,23 @@ import type { Connection } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { CopyButton } from '../../../components/copy-button'
 import { Icon } from '../../../components/icon'
+import { SimulatedUrl } from '../../../components/needs-real-cluster'
 import { useMayChange } from '../../../lib/session'
 import { type EndpointLine, endpointLines } from '../rules/connect'
 import { serviceTexts } from '../rules/texts'
 import { useDialog } from '../use-dialog'
-import { useService } from '../use-service'
+
 import { DnsRecords } from './dns-records'
 
 /** A link if the address is a web page. */
 export function AddressRow({ line }: { line: EndpointLine }): ReactElement {
+  
   return (
     <div className="end-pt">
       <span className="faint">{line.title}</span>
-      {line.url ? (
+      {line.url && service.cluster.is_practice ? (
+        <SimulatedUrl url={line.url} />
+      ) : line.url ? (
         <a className="break" href={line.url} target="_blank" rel="noopener noreferrer">
           {line.url}
         </a>
@@ -45,12 +49,12 @@ export function AddressesCard({ connection }: { connection: Connection }): React
         )}
       </header>
       <div>
-        {endpointLines(connection.endpoints, service.cluster.name).map((line) => (
+        {endpointLines(connection.endpoints).map((line) => (
           <AddressRow key={line.key} line={line} />
         ))}
         {connection.endpoints.length === 0 && <p className="pad dim">{serviceTexts.noAddress}</p>}
       </div>
-      {connection.domain?.host && (
+      {connection.domain?.host && !service.cluster.is_practice && (
         <div className="pad">
           <DnsRecords domain={connection.domain} />
         </div>

@@ -2,12 +2,14 @@
 import './console.css'
 import { useLocalStorage } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
-import { useNavigate, useParams, useSearch } from '@tanstack/react-router'
+import { useNavigate, useSearch } from '@tanstack/react-router'
 import { type ReactElement, useId, useRef, useState } from 'react'
 import type { Consoles } from '../../../api/types'
 import { Button } from '../../../components/button'
+import { NeedsRealCluster } from '../../../components/needs-real-cluster'
 import { QueryView, SkeletonCard } from '../../../components/states'
 import { consolesQuery } from '../api/get-consoles'
+import { useService } from '../use-service'
 import type { ConsoleConnection, ConsolePlace } from './connection'
 import type { ConsoleTarget } from './rules/target'
 import { type ConsoleEnd, consoleTexts, endTexts } from './rules/texts'
@@ -197,7 +199,8 @@ function Console({ service, consoles }: { service: string; consoles: Consoles })
 }
 
 export function ConsolePage(): ReactElement {
-  const { id } = useParams({ from: '/app/o/$org/services/$id/console' })
+  const { service } = useService()
+  const { id } = service
   const query = useQuery(consolesQuery(id))
   return (
     <QueryView query={query} what="consoles" skeleton={<SkeletonCard lines={8} />}>
@@ -212,7 +215,14 @@ export function ConsolePage(): ReactElement {
             </div>
           </section>
         ) : (
-          <Console key={id} service={id} consoles={consoles} />
+          <>
+            {service.cluster.is_practice && (
+              <NeedsRealCluster className="note">
+                On a practice cluster the console is simulated, and runs no commands.
+              </NeedsRealCluster>
+            )}
+            <Console key={id} service={id} consoles={consoles} />
+          </>
         )
       }
     </QueryView>

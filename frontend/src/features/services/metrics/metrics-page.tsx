@@ -150,7 +150,7 @@ function MetricsTab({ service, org }: { service: Service; org: string }): ReactE
           </div>
         )}
       </QueryView>
-      {!query.isPending && <ReportsCard service={service.id} />}
+      {!query.isPending && <ReportsCard service={service.id} isPractice={service.cluster.is_practice} />}
       {!query.isPending && <AlertRulesCard service={service} org={org} />}
     </>
   )

@@ -4,6 +4,7 @@ import { Link } from '@tanstack/react-router'
 import type { ReactElement, ReactNode } from 'react'
 import type { Service } from '../../../api/types'
 import { CopyButton } from '../../../components/copy-button'
+import { SimulatedUrl } from '../../../components/needs-real-cluster'
 import { QueryView, Skeleton } from '../../../components/states'
 import { TimeAgo } from '../../../components/time'
 import { pagesQuery } from '../../../lib/service-pages'
@@ -28,6 +29,7 @@ function Url({ service }: Props): ReactElement {
     <QueryView query={useQuery(connectionQuery(service.id))} what="the URL" skeleton={line}>
       {({ endpoints, domain }) => {
         const url = endpoints.map((one) => webAddress(one.url)).find(Boolean)
+        if (url && service.cluster.is_practice) return <SimulatedUrl url={url} />
         if (url)
           return (
             <div className="row nowrap-row">

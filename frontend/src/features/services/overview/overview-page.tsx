@@ -3,9 +3,11 @@ import { useQuery } from '@tanstack/react-query'
 import { Link, Navigate } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Service, TimelineEntry } from '../../../api/types'
+import { NeedsRealCluster } from '../../../components/needs-real-cluster'
 import { QueryView, Skeleton, SkeletonCard } from '../../../components/states'
 import { Moment, useNow } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
+import { pagesQuery } from '../../../lib/service-pages'
 import { absenceText, isApp, isNotInstalled } from '../../../lib/services'
 import { useMayChange } from '../../../lib/session'
 import { connectionQuery } from '../api/get-connection'
@@ -31,7 +33,8 @@ const isNotable = ({ kind, severity, verdict }: TimelineEntry): boolean =>
   kind === 'event' ? severity !== 'info' : !(kind === 'health' && (verdict === 'progressing' || verdict === 'unknown'))
 
 function State({ service, org }: { service: Service; org: string }): ReactElement {
-  const view = healthView(service, useNow())
+  const now = useNow()
+const view = healthView(service, now)
   return (
     <section className={`card state v-${view.verdict}`} aria-labelledby="state">
       <header>
@@ -51,7 +54,7 @@ function State({ service, org }: { service: Service; org: string }): ReactElemen
           </p>
         )}
         {service.state === 'present' && service.availability && !isJustDown(service) && (
-          <p className="small dim">{availabilityText(service.availability)}</p>
+          <p className="small dim">{availabilityText(service.availability, { at: service.created_at, now })}</p>
         )}
         {service.state === 'present' && <AlertLine service={service} org={org} />}
       </div>
@@ -68,7 +71,7 @@ function MainAddress({ service }: { service: Service }): ReactElement {
       {({ endpoints, credential_keys, public: known }) => {
         const main =
           endpoints.find(({ url }) => url) ?? endpoints.find(({ scope }) => scope === 'outside') ?? endpoints[0]
-        const [line] = endpointLines(main ? [main] : [], service.cluster.name)
+        const [line] = endpointLines(main ? [main] : [])
         if (line && !line.url && mayChange && !service.has_model_versions && credential_keys.includes('uri'))
           return (
             <Credentials title="Connection" service={service.id} keys={['uri']} open={known}>
@@ -134,9 +137,15 @@ export function OverviewPage(): ReactElement {
   const { service, org } = useService()
   const isInCluster = service.state === 'present' && !isNotInstalled(service)
   const isModel = isInCluster && service.has_model_versions
+  const pages = useQuery({ ...pagesQuery(service.id), enabled: isInCluster && service.cluster.is_practice }).data
   if (service.is_job) return <Navigate to="/o/$org/services/$id/runs" params={{ org, id: service.id }} search replace />
   return (
     <>
+      {service.cluster.is_practice && Boolean(pages?.results.length) && (
+        <NeedsRealCluster className="note small">
+          On a practice cluster, <b>Open</b> shows a placeholder instead of the web UI.
+        </NeedsRealCluster>
+      )}
       {isModel && <SignOffNotes service={service} org={org} />}
       <div className={isInCluster ? 'split summary' : undefined}>
         {isInCluster && (isApp(service) ? <AppCard service={service} org={org} /> : <MainAddress service={service} />)}

@@ -4,6 +4,7 @@ import { type ReactElement, useState } from 'react'
 import type { Report, ReportLine } from '../../../api/types'
 import { Button } from '../../../components/button'
 import { ConfirmDialog } from '../../../components/dialog'
+import { NeedsRealCluster } from '../../../components/needs-real-cluster'
 import { ProblemPanel } from '../../../components/problem-panel'
 import { QueryView } from '../../../components/states'
 import { useMayOperate } from '../../../lib/session'
@@ -62,7 +63,7 @@ function Chosen({ service, report }: { service: string; report: ReportLine }): R
   )
 }
 
-export function ReportsCard({ service }: { service: string }): ReactElement | null {
+export function ReportsCard({ service, isPractice }: { service: string; isPractice: boolean }): ReactElement | null {
   const reports = useQuery(reportsQuery(service)).data?.results.filter(({ name }) => name !== 'databases') ?? []
   const [name, setName] = useState<string>()
   const chosen = reports.find((one) => one.name === name)
@@ -70,21 +71,28 @@ export function ReportsCard({ service }: { service: string }): ReactElement | nu
   return (
     <section className="card" aria-labelledby="reports">
       <header>
-        <h2 id="reports">Slow queries and locks</h2>
+        <h2 id="reports">{reports.some(({ name }) => name === 'locks') ? 'Slow queries and locks' : 'Diagnostics'}</h2>
       </header>
-      <div className="pad chips" role="group" aria-label="Report">
-        {reports.map((one) => (
-          <button
-            key={one.name}
-            type="button"
-            className="chip"
-            aria-pressed={one === chosen}
-            onClick={() => setName(one.name)}
-          >
-            {one.title}
-          </button>
-        ))}
-      </div>
+      {isPractice ? (
+        <NeedsRealCluster className="pad dim">
+          These reports need a real server, which a practice cluster does not run:{' '}
+          {reports.map(({ title }) => title).join(', ')}.
+        </NeedsRealCluster>
+      ) : (
+        <div className="pad chips" role="group" aria-label="Report">
+          {reports.map((one) => (
+            <button
+              key={one.name}
+              type="button"
+              className="chip"
+              aria-pressed={one === chosen}
+              onClick={() => setName(one.name)}
+            >
+              {one.title}
+            </button>
+          ))}
+        </div>
+      )}
       {chosen && <Chosen key={chosen.name} service={service} report={chosen} />}
     </section>
   )
