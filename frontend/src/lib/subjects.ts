@@ -38,5 +38,6 @@ export function invalidateSubject(queryClient: QueryClient, operation: Pick<Oper
   for (const part of ['services', 'stacks', 'volumes', 'clusters', 'overview', 'operations', 'audit']) {
     void queryClient.invalidateQueries({ predicate: ({ queryKey }) => queryKey[0] === 'org' && queryKey[2] === part })
   }
+  if (type === 'sample') void queryClient.invalidateQueries({ queryKey: ['providers'] }) // it has one of its own
   if (type !== 'none') void queryClient.invalidateQueries({ queryKey: [type, id] })
 }
