@@ -13,10 +13,11 @@ gc.set_threshold(100_000)
 
 import typer
 
-from anywhere.cli.arguments import command_of, global_options_first, split_arguments
+from anywhere.cli.arguments import command_of, global_options_first, split_arguments, without_global_options
 from anywhere.cli.commands import application
 from anywhere.cli.lib import output, terminal
 from anywhere.cli.lib.errors import INTERRUPTED, USAGE, CliError
+from anywhere.cli.parsing import OPTION_HINTS, UnknownCommand
 
 UsageFault: type[Exception] = typer.BadParameter.__mro__[1]  # raised for an invalid command line
 
@@ -28,9 +29,8 @@ def main() -> None:
     given, client = split_arguments(sys.argv[1:])
     output.options.json = "--json" in given
     arguments = global_options_first([word for word in given if word != "--json"])
-    command = command_of(arguments) or ([] if "_ANYWHERE_COMPLETE" in os.environ else ["--help"])
     try:
-        code = application(*command)(args=[*arguments, *client], standalone_mode=False)
+        code = _run(arguments, client)
         sys.exit(code if isinstance(code, int) else 0)
     except CliError as exc:
         if output.options.json:
@@ -40,10 +40,33 @@ def main() -> None:
         sys.exit(exc.exit_code)
     except UsageFault as exc:
         exc.show()  # type: ignore[attr-defined]
+        if hasattr(exc, "possibilities") and (hint := OPTION_HINTS.get(getattr(exc, "option_name", ""))):
+            output.err.print(hint)
         sys.exit(USAGE)
     except (KeyboardInterrupt, typer.Abort):
         output.err.print("Stopped.")
         sys.exit(INTERRUPTED)
+
+
+def _run(arguments: list[str], client: list[str]) -> object:
+    """Run the command, or the read-only one that the words mean; otherwise suggest what they may mean."""
+    command = command_of(arguments)
+    options = arguments[: len(arguments) - len(without_global_options(arguments))]
+    try:
+        if command[:1] == ["list"] and command[1:] and not command[1].startswith("-"):  # `list clusters`
+            raise UnknownCommand((), arguments[len(options) :])
+        loaded = command or ([] if "_ANYWHERE_COMPLETE" in os.environ else ["--help"])
+        return application(*loaded)(args=[*arguments, *client], standalone_mode=False)
+    except UnknownCommand as unknown:
+        from anywhere.cli import suggestions  # noqa: PLC0415 - a known command does not need it
+
+        is_help = command[:1] == ["help"]
+        found = suggestions.guesses(unknown.path, [*unknown.words, *client])
+        if guess := suggestions.runnable(found):
+            words = [*guess.path, "--help"] if is_help else guess.words
+            return application(*words[:2])(args=[*options, *words], standalone_mode=False)
+        output.err.print(suggestions.text(unknown.path, unknown.words[0], found, options), soft_wrap=True)
+        return USAGE
 
 
 if __name__ == "__main__":

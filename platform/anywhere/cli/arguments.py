@@ -46,12 +46,17 @@ def global_options_first(words: list[str]) -> list[str]:
     return [*first, *rest]
 
 
-def command_of(words: list[str]) -> list[str]:
-    """Return the first two words after the leading --org and --server."""
+def without_global_options(words: list[str]) -> list[str]:
+    """Return the words after the leading --org and --server."""
     remaining = iter(words)
     for word in remaining:
         if word in ("--org", "--server"):
             next(remaining, None)
         elif word.partition("=")[0] not in ("--org", "--server"):
-            return [word, *islice(remaining, 1)]
+            return [word, *remaining]
     return []
+
+
+def command_of(words: list[str]) -> list[str]:
+    """Return the first two words after the leading --org and --server."""
+    return without_global_options(words)[:2]

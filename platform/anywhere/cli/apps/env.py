@@ -52,7 +52,7 @@ def list_variables(
 def set_variables(
     name: ServiceName,
     variables: Annotated[
-        list[str] | None, typer.Argument(metavar="[NAME=VALUE]...", help="'${PGHOST}' is that variable of a binding.")
+        list[str] | None, typer.Argument(metavar="KEY=VALUE", help="'${PGHOST}' is that variable of a binding.")
     ] = None,
     secret: Annotated[str, typer.Option(help="The name of a secret, whose value is read from standard input.")] = "",
     config_files: ConfigFiles = None,
@@ -82,7 +82,7 @@ def set_variables(
 @app.command("unset")
 def unset_variables(
     name: ServiceName,
-    variables: Annotated[list[str], typer.Argument(metavar="NAME...", help="Variables, secrets or paths of files.")],
+    variables: Annotated[list[str], typer.Argument(metavar="KEY", help="Variables, secrets or paths of files.")],
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
     wait: Wait = False,

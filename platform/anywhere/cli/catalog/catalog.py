@@ -9,7 +9,7 @@ from urllib.parse import quote
 import typer
 from rich.text import Text
 
-from anywhere.cli.catalog import authoring, corrections, releases, shares
+from anywhere.cli.catalog import authoring, corrections, releases
 from anywhere.cli.lib import errors, output, prices
 from anywhere.cli.lib.client import Client, package_address, reference_of
 from anywhere.cli.lib.completion import PackageName
@@ -24,9 +24,6 @@ app.command("security-update")(releases.security_update)
 app.command("correct")(corrections.correct)
 app.command("new")(authoring.new)
 app.command("generate")(authoring.generate)
-app.add_typer(
-    shares.app, name="shares", help="Accept or decline the packages that other organizations share with yours."
-)
 
 
 BADGES = {"curated": "curated", "verified": "verified publisher", "signed": "signed", "deprecated": "deprecated"}

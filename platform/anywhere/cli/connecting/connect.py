@@ -37,7 +37,7 @@ NAMED = re.compile(r"\{(\w+)\}")
 def connect(
     name: ServiceName,
     program: Annotated[
-        list[str] | None, typer.Argument(metavar="[CLIENT …]", help="With --exec: a program and its arguments.")
+        list[str] | None, typer.Argument(metavar="CLIENT", help="With --exec: a program and its arguments.")
     ] = None,
     cluster: Cluster = "",
     namespace: Namespace = "",

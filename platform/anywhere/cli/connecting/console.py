@@ -34,7 +34,7 @@ ENDS = {
 def console(
     name: ServiceName,
     program: Annotated[
-        str, typer.Argument(metavar="[CONSOLE]", help="psql, shell, …; by default, the package's first console.")
+        str, typer.Argument(metavar="CONSOLE", help="psql, shell, …; by default, the package's first console.")
     ] = "",
     pod: Annotated[str, typer.Option(help="In this pod.")] = "",
     container: Annotated[str, typer.Option(help="In this container; without a CONSOLE a shell.")] = "",

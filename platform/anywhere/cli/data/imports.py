@@ -10,7 +10,6 @@ from typing import Annotated, Any
 
 import typer
 from rich.text import Text
-from typer.core import TyperGroup
 
 from anywhere.cli.lib import completion, errors, files, output
 from anywhere.cli.lib.client import Client, reference_of
@@ -18,6 +17,7 @@ from anywhere.cli.lib.completion import ClusterOfService, Namespace, ServiceName
 from anywhere.cli.lib.packages import package_to_install
 from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout
+from anywhere.cli.parsing import Group
 from anywhere.lib import quantities
 
 DAY, PART_BYTES = 25 * 3600, 8 * 10**6
@@ -26,12 +26,12 @@ Yes = Annotated[bool, typer.Option("--yes", help="Do not ask for a confirmation.
 Waits = Annotated[bool, output.wait_option("Wait until it is done, and show the progress.")]
 
 
-class StartByDefault(TyperGroup):
+class StartByDefault(Group):
     """Reads `anywhere import NAME` as `anywhere import start NAME`."""
 
     def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
         """Return the arguments that are left."""
-        is_named = not args or args[0] in (*self.commands, "--help")
+        is_named = not args or args[0] in (*self.commands, *ctx.help_option_names)
         return super().parse_args(ctx, args if is_named else ["start", *args])
 
 

@@ -75,7 +75,7 @@ def create_user(
 @app.command("rotate")
 def rotate(
     name: ServiceName,
-    user: Annotated[str, typer.Argument(metavar="[USER]", help="By default the main user.")] = "",
+    user: Annotated[str, typer.Argument(metavar="USER", help="By default the main user.")] = "",
     everything: Annotated[bool, typer.Option("--all", help="After a leak: all users and internal passwords.")] = False,
     overlap: Annotated[int, typer.Option(help="Minutes for which both passwords work, for clients you change.")] = 0,
     cluster: ClusterOfService = "",

@@ -28,6 +28,7 @@ from anywhere.lib.times import parse_time
 if TYPE_CHECKING:  # the list of commands needs no HTTP client
     from anywhere.cli.lib.client import Client
 
+APPLYING = ("install", "change", "scale", "autoscale", "rollback", "retry")  # the kinds that apply a desired state
 PLACE_SECONDS = 3.0
 FETCH_SECONDS = 300
 ONE_LINE = 100_000  # width without a terminal: piped output is read line by line
@@ -134,6 +135,9 @@ RETRIES = {
     "grant": "--wait", "adopt": "--adopt", "recreate_jobs": "--recreate-jobs", "skip_hooks": "--skip-hooks",
     "hook_timeout": "--hook-timeout SECONDS", "skip_backup": "--skip-backup",
 }  # fmt: skip
+# The order of next steps: what removes the cause, Retry, Roll back, any other, and last what gives something up.
+FIRST_STEPS = ("grant", "ask", "adopt", "recreate_jobs", "hook_timeout", "retry", "rollback")
+LAST_STEPS = ("skip_hooks", "skip_backup", "uninstall", "uninstall_without_hooks")
 
 
 def verdict(service: dict[str, Any]) -> Text:
@@ -166,13 +170,17 @@ def duration(length: timedelta) -> str:
     return f"{int(seconds // 86400)} d"
 
 
-def problem(error: dict[str, Any], service: str = "") -> None:
-    """Print an error, its cause and next steps, with the `services retry` command where one applies."""
+def problem(error: dict[str, Any], service: str = "", *, can_reapply: bool = False) -> None:
+    """Print an error, its cause and next steps, with their commands where they are about a `service`.
+
+    `can_reapply` says that the error is of its desired state, which is what Retry and Roll back apply.
+    """
     if options.json:
         return
-    err.print(Text(str(error.get("title", "")), "bold red"))
-    if error.get("detail"):
-        err.print(Text(str(error["detail"])))
+    title = str(error.get("title", ""))
+    err.print(Text(title, "bold red"))
+    if detail := str(error.get("detail") or "").removeprefix(f"{title}.").strip():
+        err.print(Text(detail))
     cause = error.get("cause") or {}
     if cause.get("message") and cause["message"] not in str(error.get("detail", "")):
         err.print(Text(f"{cause.get('kind', '')} {cause.get('name', '')}: {cause['message']}", "dim"))
@@ -180,16 +188,33 @@ def problem(error: dict[str, Any], service: str = "") -> None:
         err.print(Text(f"  | {line}", "dim"))
     if error.get("kept"):
         err.print(Text(str(error["kept"])))
-    for action in error.get("next") or []:
+    actions = error.get("next") or []
+    for action in sorted(actions, key=_rank) if service else actions:
         text = ": ".join(filter(None, (action.get("title") or action.get("action"), action.get("detail"))))
         err.print(Text(f"→ {text}"))
         if action.get("action") == "force":
             err.print(Text("  Run the command again with --force.", "dim"))
         if action.get("manifest"):
             out.print(Text(str(action["manifest"])), soft_wrap=True)  # alone on stdout, to be piped to kubectl
-        if service and action.get("action") in RETRIES:
-            retry = f"anywhere services retry {service}{here()} {RETRIES[action['action']]}"
-            err.print(Text(f"  {retry}", "dim"), soft_wrap=True)
+        if service and (command := _command_of(action, service, can_reapply)):
+            err.print(Text(f"  anywhere {command}"), soft_wrap=True)
+
+
+def _rank(action: dict[str, Any]) -> int:
+    order = (*FIRST_STEPS, None, *LAST_STEPS)
+    return order.index(action.get("action") if action.get("action") in order else None)
+
+
+def _command_of(action: dict[str, Any], service: str, can_reapply: bool) -> str:
+    """Return the command that takes a next step; "" if it has none."""
+    kind = action.get("action")
+    if kind in RETRIES:
+        return f"services retry {service}{here()} {RETRIES[kind]}"
+    if kind == "retry" and can_reapply:
+        return f"services retry {service}{here()}"
+    if kind == "rollback" and (can_reapply or action.get("revision")):
+        return f"rollback {service} {action.get('revision') or ''}".strip() + here()
+    return ""
 
 
 TITLES = {  # of the kinds whose own words do not say it
@@ -233,6 +258,11 @@ def _mark(step: dict[str, Any]) -> tuple[str, str]:
     return ("▲", "yellow") if has_warned else MARKS.get(step["state"], ("·", "dim"))
 
 
+def _step_detail(step: dict[str, Any], operation: dict[str, Any]) -> str:
+    """Return a step's detail, unless the operation's error, which is printed next, says the same."""
+    return "" if step["detail"] == (operation.get("error") or {}).get("title") else str(step["detail"])
+
+
 def progress_lines(operation: dict[str, Any]) -> Group:
     """Return the steps and workloads of an operation as lines."""
     lines = [Text(headline(operation), "bold")]
@@ -241,8 +271,8 @@ def progress_lines(operation: dict[str, Any]) -> Group:
         line = Text.assemble((f"  {mark} ", style), step["title"])
         if seconds := _seconds(step):
             line.append(f"  {seconds}", "dim")
-        if step["detail"]:
-            line.append(f"  {step['detail']}", "dim")
+        if detail := _step_detail(step, operation):
+            line.append(f"  {detail}", "dim")
         lines.append(line)
     if operation["state"] not in FINAL:
         for row in operation["workloads"]:
@@ -270,15 +300,28 @@ def _shown(operation: dict[str, Any]) -> Any:
     elif err.is_terminal:
         with Live(progress_lines(operation), console=err, refresh_per_second=8) as live:
             yield lambda event: live.update(progress_lines(operation))
+            live.update(progress_lines(operation))
     else:
+        ended_steps: list[dict[str, Any]] = []
+
+        def print_steps() -> None:
+            while ended_steps:
+                err.print(_plain_step(ended_steps.pop(0), operation))
 
         def line(event: dict[str, Any]) -> None:
-            if event["event"] == "step" and event["data"].get("state") in ("done", "failed", "cancelled", "skipped"):
-                err.print(_plain_step(event["data"]))
+            if event["event"] == "step":
+                state = event["data"].get("state")
+                ended_steps.extend([event["data"]] if state in ("done", "failed", "cancelled", "skipped") else [])
+                # A failed step waits until the operation continues or has ended: its error may say the same.
+                if state in ("running", "done") or all(step["state"] != "failed" for step in ended_steps):
+                    print_steps()
             elif event["event"] == "place" and operation["queue_position"]:
                 err.print(Text(headline(operation)))
 
-        yield line
+        try:
+            yield line
+        finally:
+            print_steps()
 
 
 @contextmanager
@@ -303,9 +346,9 @@ def _place_shown(client: Client, operation: dict[str, Any], show: Callable[[dict
         over.set()
 
 
-def _plain_step(step: dict[str, Any]) -> Text:
+def _plain_step(step: dict[str, Any], operation: dict[str, Any]) -> Text:
     mark, style = _mark(step)
-    return Text.assemble((mark, style), f" {step['title']} {_seconds(step)} {step['detail']}".rstrip())
+    return Text.assemble((mark, style), f" {step['title']} {_seconds(step)} {_step_detail(step, operation)}".rstrip())
 
 
 def watch(
@@ -332,7 +375,9 @@ def watch(
                 show(event)
                 if on_step and event["event"] == "step":
                     on_step(event["data"])
-        return dict(client.operation(operation["id"]))
+            final = dict(client.operation(operation["id"]))
+            operation["error"] = final["error"]
+        return final
     except KeyboardInterrupt:
         raise errors.watch_ended("Stopped watching", operation["id"], INTERRUPTED) from None
 
@@ -369,9 +414,8 @@ def ended(operation: dict[str, Any]) -> int:
     if operation["state"] == "succeeded":
         return DONE
     subject = operation["subject"]
-    problem(
-        operation["error"] or {"title": operation["state"]}, subject["name"] if subject["type"] == "service" else ""
-    )
+    service = subject["name"] if subject["type"] == "service" else ""
+    problem(operation["error"] or {"title": operation["state"]}, service, can_reapply=operation["kind"] in APPLYING)
     if operation["state"] == "superseded":
         if not options.json and operation.get("superseded_by"):
             err.print(Text(f"Watch it: anywhere operations watch {operation['superseded_by']}"))

@@ -16,7 +16,7 @@ HIDDEN = "Statements are shown only to those who may reveal this service's crede
 
 def report(
     name: ServiceName,
-    which: Annotated[str, typer.Argument(metavar="[REPORT]", help="Without it, the reports are listed.")] = "",
+    which: Annotated[str, typer.Argument(metavar="REPORT", help="Without it, the reports are listed.")] = "",
     cancel: Annotated[str, typer.Option(metavar="ID", help="Stop the statement or session of this row.")] = "",
     cluster: ClusterOfService = "",
     namespace: Namespace = "",

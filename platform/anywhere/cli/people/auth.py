@@ -122,7 +122,18 @@ def account(
     client = connected()
     changes = {field: value for field, value in (("name", name), ("time_zone", time_zone)) if value is not None}
     me = client.save("PATCH", "account/", changes) if changes else client.get("account/")
-    output.result(me, f"{me['name'] or me['email']}; time zone {me['time_zone'] or 'not set'}.")
+    person = f"{me['name']} ({me['email']})" if me["name"] else me["email"]
+    organization = client.config.organization or ", ".join(one["slug"] for one in me["organizations"]) or "none"
+    output.result(
+        me,
+        f"Signed in to {client.config.server} as {person}; organization {organization}; "
+        f"time zone {me['time_zone'] or 'not set'}.",
+    )
+
+
+def whoami() -> None:
+    """Show the signed-in account, its server and its organization."""
+    account()
 
 
 def logout() -> None:

@@ -10,7 +10,7 @@ from rich.text import Text
 
 from anywhere.cli.catalog import releases
 from anywhere.cli.lib import errors, output, prices
-from anywhere.cli.lib.client import reference_of
+from anywhere.cli.lib.client import Client, reference_of
 from anywhere.cli.lib.completion import Namespace, ServiceName, clusters
 from anywhere.cli.lib.errors import DONE
 from anywhere.cli.lib.management import availability_text
@@ -46,7 +46,9 @@ def list_services(
     cluster: Cluster = "",
     namespace: Namespace = "",
     package: Annotated[str, typer.Option(help="Only of this package.")] = "",
-    verdict: Annotated[str, typer.Option(help="Only with this verdict.")] = "",
+    verdict: Annotated[
+        str, typer.Option("--health", "--verdict", metavar="STATUS", help="Filter by health status, such as failed.")
+    ] = "",
     label: Annotated[
         list[str] | None, typer.Option(help="Only with this label: name=value, or a name for any value. Repeatable.")
     ] = None,
@@ -205,29 +207,38 @@ def rollback(
     wait: Wait = False,
     timeout: Timeout = 900,
 ) -> int:
-    """Roll back to an earlier revision."""
+    """Roll back to an earlier revision; by default, undo the last change."""
     client = connected()
     service = client.service(name, cluster, namespace)
-    if not revision:
-        older = [r for r in client.pages(f"services/{service['id']}/history/") if r["can_roll_back"]]
-        if not older:
-            raise errors.no_earlier_revision(name)
-        revision = older[0]["revision"]
-    operation = client.act(service, "rollback", {"revision": revision})
+    operation = client.act(service, "rollback", {"revision": revision or _before_last_change(client, service)})
     return output.follow(client, operation, wait, timeout)
+
+
+def _before_last_change(client: Client, service: dict[str, Any]) -> int:
+    """Return the revision from before the last change: the current one, if that change has left no revision."""
+    revisions = client.pages(f"services/{service['id']}/history/")
+    operations = client.get(f"{client.org}operations/", service=service["id"], limit=50)["results"]
+    last = next((one for one in operations if one["kind"] in output.APPLYING), None)
+    if revisions and revisions[0]["status"] == "current" and last:
+        if last["state"] != "succeeded" and last["id"] != revisions[0]["operation_id"]:
+            return int(revisions[0]["revision"])
+    older = [one for one in revisions if one["can_roll_back"]]
+    if not older:
+        raise errors.no_earlier_revision(service["name"])
+    return int(older[0]["revision"])
 
 
 @app.command("scale")
 def scale(
     name: ServiceName,
-    replicas: int,
+    replicas: Annotated[int, typer.Argument(help="The new number of replicas.")],
     component: Annotated[str, typer.Option(help="The component, when the service has several.")] = "",
     cluster: Cluster = "",
     namespace: Namespace = "",
     wait: Wait = False,
     timeout: Timeout = 900,
 ) -> int:
-    """Scale a service."""
+    """Set the number of replicas of a service."""
     client = connected()
     service = client.service(name, cluster, namespace)
     body = {"replicas": replicas} | ({"component": component} if component else {})
