@@ -11,8 +11,8 @@ from services.core.errors import ReleaseNotOwned
 def release_of_a_portal(name: str, namespace: str) -> ReleaseNotOwned:
     """Return the error of a release that a portal already manages."""
     return ReleaseNotOwned(
-        f"A portal already manages the Helm release {name} in {namespace}. "
-        "If that portal is lost, take the release over (--take-over)."
+        f"A portal already manages the Helm release {name} in {namespace}. If that portal is lost, adopt the release"
+        " from it (--take-over)."
     )
 
 
@@ -113,5 +113,5 @@ def no_records(bucket: str) -> NotRecovered:
 def no_package(reference: str, version: str) -> NotRecovered:
     """Return why a service is left out."""
     return NotRecovered(
-        f"The catalogue lacks {reference} {version}. Publish it or add its repository, and recover again."
+        f"The catalogue does not have {reference} {version}. Publish it or add its repository, and recover again."
     )

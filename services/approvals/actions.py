@@ -32,7 +32,7 @@ def sign(approval: Approval, user: User, digest: str, comment: str = "") -> None
     Raise OtherContent or SignedAlready.
     """
     if digest != approval.digest:
-        raise errors.OtherContent(f"What waits for approval has the digest {approval.digest}. Review it again.")
+        raise errors.OtherContent(f"The pending request has the digest {approval.digest}. Review it again.")
     _, is_new = approval.sign_offs.get_or_create(user=user, defaults={"comment": comment})
     if not is_new:
         raise errors.SignedAlready("A further approval must come from another member.")
@@ -47,7 +47,7 @@ def set_rule(cluster: Cluster, user: User, *, is_required: bool) -> None:
     if is_required and not others:
         raise errors.NoSecondPerson("Invite another member or owner first.")
     if others and not is_required:
-        plans.note(cluster, cluster.name, "Stop requiring a second person")
+        plans.note(cluster, cluster.name, "Stop requiring approval")
     cluster.needs_approval = is_required
     cluster.save(update_fields=["needs_approval"])
     revocations.announce(user.pk, *others)
@@ -64,7 +64,7 @@ def hold(
     token = calls.token_of(user)
     earlier = own.filter(approval__digest=digest, token=token).first()
     if earlier is None and own.count() >= MAX_WAITING:
-        return errors.TooManyWaiting(f"At most {MAX_WAITING} can wait. Withdraw those that you no longer need.")
+        return errors.TooManyWaiting(f"At most {MAX_WAITING} can be pending. Withdraw those that you no longer need.")
     main = next((step for step in steps if step.summary.startswith(("Uninstall", "Prune"))), steps[0])
     more = f", and {len(steps) - 1} more" if len(steps) > 1 else ""
     held = earlier or HeldRequest(

@@ -12,8 +12,8 @@ from services.core.models import Service
 from services.core.selectors.guarding import guard_of_credentials
 
 COVERS = (
-    "For one hour: credentials, consoles, web pages, forwarded ports, backup hooks, and the secret of the webhook, "
-    "which starts deployments. A password or secret that was seen stays valid."
+    "For one hour: credentials, consoles, web UIs, forwarded ports, backup hooks, and the secret of the webhook,"
+    " which starts deployments. A password or secret that was seen stays valid."
 )
 
 

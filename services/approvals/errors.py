@@ -20,10 +20,10 @@ class SignedAlready(ConflictFault):
 
 
 class ApprovalRequired(ConflictFault):
-    """The cluster needs a second person. Nothing was done; `approval` has the `id` and `page` of the request."""
+    """The cluster requires approval. Nothing was done; `approval` has the `id` and `page` of the request."""
 
     code = "approval.required"
-    title = "A second person must approve this"
+    title = "This requires approval by another member"
 
 
 class OwnRequest(ConflictFault):
@@ -37,7 +37,7 @@ class NotWaiting(ConflictFault):
     """The request was decided, or has expired."""
 
     code = "approval.not_waiting"
-    title = "This request no longer waits"
+    title = "This request is no longer pending"
 
 
 class PlanOutdated(ConflictFault):
@@ -65,4 +65,4 @@ class TooManyWaiting(ConflictFault):
     """One requester has a limited number of waiting requests."""
 
     code = "approval.too_many"
-    title = "Too many of your requests wait for approval"
+    title = "You have too many pending approval requests"

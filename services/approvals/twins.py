@@ -11,13 +11,15 @@ from services.core.models import Service
 from services.core.selectors.guarding import guard_of
 
 Describers = Iterable[Callable[[Service], list[str]]]
-UNGUARDED = "{cluster} needs no second person: whoever installs charts there can read this service's data and passwords"
+UNGUARDED = (
+    "{cluster} does not require approval: whoever installs charts there can read this service's data and passwords"
+)
 
 
 def note_promotion(source: Service, standby: Service) -> None:
     """Add a step for the settings that a standby takes over, unless a second person has approved them before."""
     if plans.is_recording() and not guard_of(source) and (lines := _describe(source, extensions.CARRIED_SETTINGS)):
-        plans.note_service(standby.cluster, standby, f"Take over the settings of {source.name}", lines)
+        plans.note_service(standby.cluster, standby, f"Inherit the settings of {source.name}", lines)
 
 
 def note_transfer(source: Service, target: Cluster, summary: str, carried: Describers = ()) -> None:

@@ -235,7 +235,7 @@ def request_drill(service: Service, user: User | None) -> Operation:
     _check_archive_on(service)
     BackupSchedule.objects.filter(service=service).update(drilled_at=timezone.now())
     write_audit(service.organization, user, "service.drill", service)
-    return _request(service, user, "drill", "Run a drill of the newest backup")
+    return _request(service, user, "drill", "Test restore of the newest backup")
 
 
 def _request(service: Service, user: User | None, kind: str, summary: str) -> Operation:

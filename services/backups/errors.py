@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from anywhere.lib.errors import ConflictFault, UserFault
 
-DATABASE_NOT_DRILLED = "Its database is not a service that a drill can restore."
+DATABASE_NOT_DRILLED = "Its database is not a service that supports test restores."
 
 
 class NoStorage(ConflictFault):
@@ -106,12 +106,12 @@ class NotBackedUp(ConflictFault):
 
 def has_own_hooks(service: str) -> NotBackedUp:
     """Return the error for hooks that would replace those of the package."""
-    return NotBackedUp(f"The package of {service} has its own way to take backups.")
+    return NotBackedUp(f"The package of {service} has its own backup method.")
 
 
 def archive_followed(name: str) -> NotBackedUp:
     """Return the error of turning off an archive that a standby reads."""
-    return NotBackedUp(f"A standby follows the backups of {name}. Uninstall it before you turn them off.")
+    return NotBackedUp(f"A standby replicates from the backups of {name}. Uninstall it before you turn them off.")
 
 
 def archive_off(service: str) -> NotBackedUp:
@@ -173,4 +173,4 @@ def no_download(service: str, *, is_practice: bool) -> NotDownloaded:
 
 def database_not_backed_up(name: str) -> str:
     """Return the warning that an application's database gets no backup before an update."""
-    return f"The database {name} has no backups in the backup storage, so an update takes none of it."
+    return f"The database {name} has no backups in the backup storage, so it is not backed up before an update."

@@ -60,7 +60,9 @@ def _parts(service: Service) -> Generator[bytes]:
     declared = selectors.declared_download(service) or {}
     turns = _turns.setdefault(service.organization_id, threading.Semaphore(AT_ONCE))
     if not turns.acquire(blocking=False):
-        raise errors.NotDownloaded("Other downloads of your organization are under way. Retry after them.")
+        raise errors.NotDownloaded(
+            "Other downloads of your organization are in progress. Retry when they have finished."
+        )
     try:
         with open_cluster(access_of(service.cluster)) as gateways:
             ownership.check_owner(gateways.helm, service)

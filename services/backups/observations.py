@@ -34,7 +34,7 @@ def failing_backups(known: Known, now: datetime) -> Iterator[Observation]:
             code="backup.failing",
             title=f"The backups of {service.name} need attention",
             detail=problems[service.pk],
-            next="Fix the cause, then back up or run a drill again on the service's Backups tab.",
+            next="Fix the cause, then back up or test the restore again on the service's Backups tab.",
             cluster=Subject(service.cluster_id, service.cluster.name),
             service=Subject(service.pk, service.name),
             package=service.package.name,

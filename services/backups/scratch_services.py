@@ -82,13 +82,13 @@ def _request_install(
     BackupSchedule.objects.create(service=scratch, enabled=False, cron="", saved_at=drill.created_at)
     actions.inherit_hooks(source, scratch, Occasion.RESTORE)
     actions.start_from(plan, source, scratch, None)
-    return _request(scratch, "install", f"Restore {source.name} for its drill", {})
+    return _request(scratch, "install", f"Restore {source.name} for a test restore", {})
 
 
 @transaction.atomic
 def request_delete(scratch: Service) -> Operation:
     """Return the operation that deletes a scratch service."""
-    return _request(scratch, DELETE, "Delete the scratch service of a drill", {"delete_data": True})
+    return _request(scratch, DELETE, "Delete the temporary service of a test restore", {"delete_data": True})
 
 
 def _request(scratch: Service, kind: str, summary: str, given: Mapping[str, Any]) -> Operation:

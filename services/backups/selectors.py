@@ -35,7 +35,7 @@ from services.policies.rules import cron
 LATE_AFTER = timedelta(hours=6)
 BETWEEN_CHECKS = timedelta(minutes=20)  # after a longer time, nobody has seen that a log leads to the next backup
 SHOWN = 200
-OWN_ARCHIVE = "It takes backups of its own, once they are turned on in its values and an object store is bound."
+OWN_ARCHIVE = "It takes its own backups, once they are turned on in its values and an object store is bound."
 BOUND_ARCHIVE = "Its backups go to a bound object store. Turn those off to use the backup storage."
 OLD_VERSION = "This version of its package cannot use the backup storage. Upgrade it to the latest one."
 IS_STORAGE = "It is the backup storage, and is not backed up into itself. Copy its objects to another S3 store."
@@ -56,7 +56,7 @@ class BackupStatus:
 
 @dataclass(frozen=True)
 class RestoreWindow:
-    """A span of time to any moment of which an archive can be restored."""
+    """A time range in which point-in-time recovery is possible."""
 
     start: datetime
     end: datetime
@@ -262,9 +262,9 @@ def problem(schedule: BackupSchedule, repositories: list[VolumeRepository], now:
         if repository.problem:
             return f"The backup of {repository.volume} failed: {repository.problem}"
         if repository.drill_problem:
-            return f"The drill of {repository.volume} failed: {repository.drill_problem}"
+            return f"The test restore of {repository.volume} failed: {repository.drill_problem}"
         if (due := due_at(schedule, repository)) and due + LATE_AFTER < now:
-            return f"The backup of {repository.volume} is late: it was due on {due:%Y-%m-%d at %H:%M} UTC."
+            return f"The backup of {repository.volume} is overdue: it was due on {due:%Y-%m-%d at %H:%M} UTC."
     last = schedule.operation
     if last and last.state == State.FAILED:  # also before any job could report
         is_past = any(one.reported_at and one.reported_at > (last.finished_at or now) for one in repositories)

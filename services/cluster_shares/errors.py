@@ -42,4 +42,4 @@ class NoServicesLeft(ConflictFault):
     """The host has limited the number of services."""
 
     code = "share.no_services_left"
-    title = "The quota of services is used up"
+    title = "The service quota is exceeded"

@@ -70,7 +70,7 @@ def container_without_shell(pod: str, container: str) -> ConsoleUnavailable:
 
 def too_many_consoles(most: int) -> TooManyRequests:
     """Return the error for a user who has reached the configured limit of open consoles."""
-    return TooManyRequests(f"You have {most} consoles open already. Close one.", code="console.too_many")
+    return TooManyRequests(f"You already have {most} consoles open. Close one.", code="console.too_many")
 
 
 def input_cannot_end() -> ConsoleUnavailable:

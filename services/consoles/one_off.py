@@ -69,7 +69,7 @@ def _running(target: LogTarget, job: Ref, waited: float) -> Container | None:
         pod = cluster_jobs.last_pod(gateways.kubernetes, job)
         why = cluster_jobs.refusal_of(gateways.kubernetes, job, pod) if waited > REFUSED_SECONDS else ""
     if any("terminated" in state for state in cluster_jobs.states(pod).values()):
-        raise errors.no_one_off("Its pod ended at once. The image needs sh, sleep and grep.")
+        raise errors.no_one_off("Its pod exited immediately. The image needs sh, sleep and grep.")
     if why or waited > START_SECONDS:
         raise errors.no_one_off(why or f"Its pod has not started within {START_SECONDS // 60} minutes.")
     found = containers_of(pod, datetime.now(UTC)) if pod else []

@@ -42,13 +42,13 @@ def namespace_of_guest(namespace: str) -> ServiceNameTaken:
 
 def data_of_other_organization() -> ServiceNameTaken:
     """Return the error of a name whose former release left data that another organization keeps."""
-    detail = "Another organization keeps the data of a release of this name in this namespace."
+    detail = "Another organization has retained data of a release of this name in this namespace."
     return ServiceNameTaken.of_field("name", detail)
 
 
 def claims_of_other_organization() -> ServiceNameTaken:
     """Return the error of volume claims that another organization keeps and that the release would use."""
-    detail = "Another organization keeps data in this namespace that a release of this name would use."
+    detail = "Another organization has retained data in this namespace that a release of this name would use."
     return ServiceNameTaken.of_field("name", detail)
 
 
@@ -83,7 +83,7 @@ class SecretNameTaken(ConflictFault):
     """The name needed for a copy of a binding is taken by a Secret that the portal did not create."""
 
     code = "service.secret_taken"
-    title = "A Secret of this name exists already"
+    title = "A Secret with this name already exists"
 
 
 def secret_name_taken(name: str, namespace: str) -> SecretNameTaken:
@@ -117,7 +117,7 @@ class InvalidValues(UserFault):
 
 def mask_without_secret(paths: Sequence[str]) -> InvalidValues:
     """Return the error of masks that were edited, or moved to where no secret is stored."""
-    message = "The dots stand for a hidden value, which cannot be edited, moved or copied. Enter the whole value."
+    message = "The dots stand for a masked value, which cannot be edited, moved or copied. Enter the whole value."
     return InvalidValues(f"{paths[0]}: {message}", fields={path: [message] for path in paths})
 
 
@@ -168,7 +168,7 @@ class CannotShare(UserFault):
     """The package does not declare which of its values set the domain or its certificate."""
 
     code = "service.cannot_share"
-    title = "It cannot be shared like this"
+    title = "It cannot be exposed like this"
     http_status = 422
 
 
@@ -181,7 +181,7 @@ def not_shareable(package: str) -> CannotShare:
 
 def no_certificates(package: str, field: str) -> CannotShare:
     """Return the error of a certificate, or a Gateway, for a package that takes none."""
-    what = "cannot be shared through a Gateway" if field == "gateway" else "does not support this kind of certificate"
+    what = "cannot be exposed through a Gateway" if field == "gateway" else "does not support this kind of certificate"
     return CannotShare.of_field(f"domain.{field}", f"{package} {what}.")
 
 
@@ -396,7 +396,7 @@ def cluster_not_connected(name: str, state: str) -> ClusterNotConnected:
     """Return the error of a cluster in any state but registered."""
     why = {
         "registering": "is being connected. Wait until it is, then retry.",
-        "failed": "could not be connected. Its page says why.",
+        "failed": "could not be connected. See its page for the reason.",
     }
     return ClusterNotConnected(f"{name} {why.get(state, 'was removed. Choose another cluster.')}")
 
@@ -427,7 +427,7 @@ class NoReadyPod(ConflictFault):
 
 def no_ready_pod(service: str, port: int) -> NoReadyPod:
     """Return the error of a port behind which no pod of the service is ready."""
-    return NoReadyPod(f"No pod of {service} is ready on port {port}. Its page says what is wrong.")
+    return NoReadyPod(f"No pod of {service} is ready on port {port}. See its page for the reason.")
 
 
 class PortsForbidden(ConflictFault):
@@ -471,7 +471,9 @@ def no_major_upgrade(name: str) -> MajorUpgradeUnavailable:
 
 def major_upgrade_needs_package(name: str, version: str) -> MajorUpgradeUnavailable:
     """Return the error for an upgrade that only a newer version of the package has."""
-    return MajorUpgradeUnavailable(f"Change {name} to the package version {version} first, which brings this upgrade.")
+    return MajorUpgradeUnavailable(
+        f"Change {name} to the package version {version} first, which supports this upgrade."
+    )
 
 
 def major_upgrade_after_unfinished_change(name: str) -> MajorUpgradeUnavailable:
@@ -481,7 +483,7 @@ def major_upgrade_after_unfinished_change(name: str) -> MajorUpgradeUnavailable:
 
 def no_way_back(name: str) -> MajorUpgradeUnavailable:
     """Return the error for a service that keeps no data of a former major version."""
-    return MajorUpgradeUnavailable(f"{name} keeps no data of a former major version. Its backups may have some.")
+    return MajorUpgradeUnavailable(f"{name} retains no data of a previous major version. Its backups may have some.")
 
 
 class ServiceSuspended(ConflictFault):
@@ -497,7 +499,7 @@ def service_suspended(name: str) -> ServiceSuspended:
 
 
 class SecondPrimary(ConflictFault):
-    """Another service has taken over this data, and runs."""
+    """Another running service is now the primary for this data."""
 
     code = "service.second_primary"
     title = "Its data is served elsewhere"
@@ -506,8 +508,8 @@ class SecondPrimary(ConflictFault):
 def second_primary(name: str, cluster: str, other: str, other_cluster: str) -> SecondPrimary:
     """Return the error of starting a service on data that a move or a promotion has left behind."""
     return SecondPrimary(
-        f"{other} on {other_cluster} runs with the data of {name} on {cluster}, and both would take writes. Suspend "
-        f"or uninstall that one first. For a new, empty service, choose another name or delete the data on {cluster}."
+        f"{other} on {other_cluster} runs with the data of {name} on {cluster}, and both would accept writes. Suspend"
+        f" or uninstall that one first. For a new, empty service, choose another name or delete the data on {cluster}."
     )
 
 
@@ -601,7 +603,7 @@ class CommandRefused(ConflictFault):
     """A command of the package has failed in the service's pod, or no pod is ready for it."""
 
     code = "service.command_refused"
-    title = "The server did not do it"
+    title = "The server could not complete the request"
 
 
 class ManagementNotOffered(ConflictFault):

@@ -31,5 +31,5 @@ def no_address(minutes: int) -> OperationFailed:
         "controller for that, such as MetalLB.",
         code="public.no_address",
         title="It has no public address",
-        kept="It requires TLS, and admits the allowed addresses once it has one. Then make it public again.",
+        kept="It requires TLS, and accepts the allowed addresses once it has one. Then make it public again.",
     )

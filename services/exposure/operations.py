@@ -23,10 +23,10 @@ from services.core.selectors.effective_values import merged_values
 from services.exposure import errors, selectors
 
 STEPS = (
-    ("open", "Require TLS, and admit the allowed addresses"),
+    ("open", "Require TLS and apply the IP allowlist"),
     ("address", "Wait for its public address"),
     ("certificate", "Add the address to its certificate"),
-    ("reload", "Let the servers load the certificate"),
+    ("reload", "Reload the certificate on the servers"),
 )
 ADDRESS_MINUTES, RECHECK_SECONDS = 5, 5
 RELOAD_SECONDS = 18  # a pod signs within 10 seconds, and its server looks every 5
@@ -41,7 +41,7 @@ def make_public(run: Run) -> None:
         "service": {"type": "LoadBalancer", "allowedAddresses": run.input["allowed"]},
         "tls": {"enabled": True, "required": True}, "networkPolicy": {"clients": "anywhere"},
     }  # fmt: skip
-    summary = "Open a load balancer, with TLS required"
+    summary = "Create a load balancer, with TLS required"
     children.delegate_in_turn(
         run, "open", lambda: request_patch(service, None, summary, lambda _: opened), summary=summary
     )
@@ -67,7 +67,7 @@ def make_public(run: Run) -> None:
             for pod in read_live_objects(gateways.kubernetes, manifest, service.namespace, events=False).pods:
                 refresh_mounts(gateways, service, name_of(pod))
             run.sleep(RELOAD_SECONDS)
-    run.skip("reload", "It has the address already.")
+    run.skip("reload", "It already has the address.")
     run.result = {"hosts": hosts}
 
 

@@ -18,6 +18,6 @@ def unknown_port(endpoint: str, known: Sequence[str]) -> NotFoundFault:
 def too_many_connections(most: int) -> TooManyRequests:
     """Return the error for a user who has reached the configured limit of forwarded connections."""
     return TooManyRequests(
-        f"You have {most} forwarded connections open already. Close one, or let your program use fewer.",
+        f"You already have {most} forwarded connections open. Close one, or let your program use fewer.",
         code="forward.too_many",
     )

@@ -6,14 +6,14 @@ from anywhere.lib.errors import ConflictFault, UserFault
 
 
 class NothingToRepair(ConflictFault):
-    """The difference or the sign is no longer there, or the portal cannot repair it; the detail says which."""
+    """The drift or the symptom is no longer there, or the portal cannot repair it; the detail says which."""
 
     code = "healing.nothing_to_repair"
     title = "This cannot be repaired"
 
 
 class NodeNotConfirmed(UserFault):
-    """A pod on a silent node is replaced only when a person confirms that the node is off."""
+    """A pod on an unreachable node is replaced only when a person confirms that the node is off."""
 
     code = "healing.node_not_confirmed"
     title = "Confirm that the node is off"
@@ -21,7 +21,7 @@ class NodeNotConfirmed(UserFault):
 
 def no_difference(id_: str) -> NothingToRepair:
     """Return the error for an id that the service's drift does not have."""
-    return NothingToRepair(f"There is no difference {id_} now. Check the service again.")
+    return NothingToRepair(f"The drift {id_} no longer exists. Check the service again.")
 
 
 def no_sign() -> NothingToRepair:

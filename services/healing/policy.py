@@ -28,7 +28,7 @@ GRACE = timedelta(minutes=1)  # for a person who deletes an object in order to c
 WHILE_SICK = timedelta(minutes=15)  # the longest wait
 BATCH = 1000
 DEFAULTS = {name: playbook.default for name, playbook in PLAYBOOKS.items()}
-CAME_BACK = "It came back after its repair, so it is left alone."
+CAME_BACK = "It recurred after its repair, so it is not repaired again."
 HealingIn = type(
     "HealingIn",
     (In,),

@@ -62,8 +62,10 @@ def everything(organization: Organization) -> list[Item]:
             f"{home}/backups",
         ),
         *_bounded(
-            _from_alerts(organization, "upkeep.overdue", "upkeep_overdue", "Open upkeep", "settings/availability"),
-            "services with overdue upkeep",
+            _from_alerts(
+                organization, "upkeep.overdue", "upkeep_overdue", "Open scheduled maintenance", "settings/availability"
+            ),
+            "services with overdue maintenance",
             f"{home}/services",
         ),
         *_bounded(_without_backups(organization), "services without backups", f"{home}/backups"),

@@ -65,8 +65,8 @@ def request_finish(service: Service, user: User) -> Operation:
     """Return the operation that stops the source's writes, copies the rest and compares."""
     service = service_requests.lock_present(service)
     if not (row := selectors.rows().filter(service=service, stage=ImportStage.COPIED).first()):
-        raise errors.NoImport(f"{service.name} has no complete copy that waits to be finished.")
-    return _request(row, user, "finish_import", f"Take over from {row.source}")
+        raise errors.NoImport(f"{service.name} has no complete copy that is ready for the cut-over.")
+    return _request(row, user, "finish_import", f"Cut over from {row.source}")
 
 
 @transaction.atomic
@@ -74,7 +74,7 @@ def request_cancel(service: Service, user: User, *, source_is_gone: bool = False
     """Return the operation that ends an import and cleans the source up, unless that is gone. The copy stays."""
     service = service_requests.lock_present(service)
     if not (row := selectors.rows().filter(service=service).exclude(stage__in=ENDED).first()):
-        raise errors.NoImport(f"{service.name} has no import under way.")
+        raise errors.NoImport(f"{service.name} has no import in progress.")
     if source_is_gone:
         if not _has_failed_to_cancel(row):
             raise errors.NoImport("Cancel with the source first: it may have to be cleaned up.")

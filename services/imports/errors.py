@@ -15,14 +15,14 @@ NOT_RUNNING = "It is not running."
 NO_FILES = "It is imported from a running server only."
 NO_SCHEMAS = "Its import cannot leave schemas out."
 NO_SOURCE = "Give either the URI of the source or the size of a dump file."
-NO_POD = "No server of the service runs. Its Overview tab says why."
-UNCHANGED = "The source and the service are as they were."
-DISCARDED = "The source is as it was, and nothing of the copy is left."
-REOPENED = "The source takes writes as it did before. The import is not finished."
-CUT_OVER = "The service takes writes. The source is as it was at the cut-over."
+NO_POD = "No server of the service is running. See its Overview tab for the reason."
+UNCHANGED = "The source and the service are unchanged."
+DISCARDED = "The source is unchanged, and nothing of the copy is left."
+REOPENED = "The source accepts writes as before. The import is not finished."
+CUT_OVER = "The service accepts writes. The source is as it was at the cut-over."
 NOT_CLEANED = (
-    "The source may still be read-only, or keep a replication slot that fills its disk. Cancel the import once both "
-    "answer, or clean up by hand as the manual's page on imports says."
+    "The source may still be read-only, or keep a replication slot that fills its disk. Cancel the import once both"
+    " answer, or clean up manually as the manual's page on imports says."
 )
 
 
@@ -44,7 +44,7 @@ class ImportUnfinished(ConflictFault):
     """The service follows a source, which would keep all its changes for it."""
 
     code = "import.unfinished"
-    title = "An import is under way"
+    title = "An import is in progress"
 
 
 def unfinished(name: str) -> ImportUnfinished:

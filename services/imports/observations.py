@@ -28,7 +28,7 @@ def stalled_imports(known: Known, now: datetime) -> Iterator[Observation]:
             service.organization_id, key, code="import.stalled", severity="critical",
             title=f"The import into {service.name} is stuck", package=service.package.name,
             detail=f"{row.problem} Its source keeps all changes for it." if row.problem else errors.NOT_CLEANED,
-            next="Correct the cause, start the import again, or cancel it.", service=Subject(service.pk, service.name),
+            next="Fix the cause, start the import again, or cancel it.", service=Subject(service.pk, service.name),
             cluster=Subject(service.cluster_id, service.cluster.name),
             labels={**service.labels, "namespace": service.namespace},
         )  # fmt: skip

@@ -84,7 +84,7 @@ def request_user(
     levels, known = selectors.declared(row)["access"], selectors.databases(row)
     if taken := next((one for one in selectors.users(row) if one.replace("_", "-") == name.replace("_", "-")), ""):
         alike = "" if taken == name else " Hyphens and underscores count as the same."
-        raise errors.NameRefused.of_field("name", f"{row.name} has the user {taken} already.{alike}")
+        raise errors.NameRefused.of_field("name", f"{row.name} already has the user {taken}.{alike}")
     if access not in levels:
         raise errors.NameRefused.of_field("access", f"Choose one of {', '.join(levels)}.")
     if database and database not in known:
@@ -109,7 +109,7 @@ def request_user_deletion(service: Service, user: User, *, name: str) -> Operati
     if name not in apps:
         raise core_errors.unknown_user(row.name, name)
     if name == next(iter(apps)):
-        raise errors.AccessRefused(f"{name} is the main user, and stays. Rotate its password instead.")
+        raise errors.AccessRefused(f"{name} is the main user and cannot be deleted. Rotate its password instead.")
     if apps[name]:
         raise errors.in_use(f"The user {name}", (app.name for app in apps[name]), "Remove that binding first.")
     _check_storage(row, [name])
@@ -148,7 +148,7 @@ def check_deletable(service: Service, database: str) -> None:
     if service.deletion_protection:
         raise errors.AccessRefused(f"{service.name} is protected from deletion, and so are its databases.")
     if database == selectors.databases(service)[0]:
-        raise errors.AccessRefused(f"{database} is the main database, and goes only with the service.")
+        raise errors.AccessRefused(f"{database} is the main database, and is deleted only with the service.")
     if names := [name for name, own in selectors.users(service).items() if own == database]:
         raise errors.in_use(f"The database {database}", names, "Delete these users first.")
 

@@ -11,7 +11,7 @@ NOT_DECLARED = "The portal does not manage the {} of its package."
 NEEDS_UPDATE = "Update it to the latest version of its package first."
 IS_STANDBY = "It is a standby, and has the users and data of its source."
 NOT_RUNNING = "It is not running."
-BOTH_WORK = "The former password may still work, and so may the new one. Rotate again to finish."
+BOTH_WORK = "The old password may still work, and so may the new one. Rotate again to finish."
 HELD_BY_STORAGE = (
     "The backup storage may use the key of {}, and backups would fail without it. "
     "Create another user, and give its key to the backup storage. Then rotate or delete the others one by one."

@@ -34,7 +34,9 @@ def refusals(service: Service, choice: Choice) -> Iterator[GuardRefusal]:
     if not (entries := logins.entries(service.values)):
         return
     if "users" not in choice.version.definition:
-        detail = "That version knows neither rotated passwords nor the logins of bindings, so clients would be refused."
+        detail = (
+            "That version supports neither rotated passwords nor the logins of bindings, so clients would be refused."
+        )
         yield GuardRefusal(code=CODE, path="version", detail=detail, way="Restore a backup of that time.")
         return
     secrets = service.secrets or {}

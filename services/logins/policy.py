@@ -54,4 +54,4 @@ class Rotation(PolicyKind):
         if not actions.unattended_users(situation.service):
             return Decision(now + RECHECK, "No service is bound to it.")
         request, memory = actions.request_scheduled_rotation, {"done": now.isoformat()}
-        return Decision(now + period, reason="The passwords are due.", request=request, memory=memory)
+        return Decision(now + period, reason="The rotation is due.", request=request, memory=memory)

@@ -18,4 +18,4 @@ def log_removed() -> NotFound:
 
 def too_many_log_streams(most: int) -> TooManyRequests:
     """Return the error for a user who has reached the limit of log streams."""
-    return TooManyRequests(f"You have {most} log streams open already. Close one.", retry_after=5)
+    return TooManyRequests(f"You already have {most} log streams open. Close one.", retry_after=5)

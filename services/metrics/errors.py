@@ -28,7 +28,7 @@ def monitoring_needs_nodes() -> MonitoringRefused:
 
 def monitoring_exists(cluster: str, service: str, namespace: str) -> MonitoringRefused:
     """Return the error of a cluster that has a Prometheus."""
-    return MonitoringRefused(f"{cluster} has {service} in {namespace} already.")
+    return MonitoringRefused(f"{cluster} already has {service} in {namespace}.")
 
 
 def monitoring_not_in_catalogue() -> MonitoringRefused:

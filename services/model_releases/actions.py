@@ -46,7 +46,7 @@ def approve(service: Service, user: User, version: int, digest: str, comment: st
     """Sign off the content with this digest."""
     row = _locked(service, version)
     if row.stage != ModelStage.WAITING or row.approval is None:
-        raise _wrong_stage(row, "Only a version that waits can be approved.")
+        raise _wrong_stage(row, "Only a version that is waiting can be approved.")
     approvals.sign(row.approval, user, digest, comment)
     write_audit(service.organization, user, "service.approve_model", service, _detail(row, comment=comment))
 
@@ -63,13 +63,13 @@ def reject(service: Service, user: User, version: int, comment: str = "") -> Non
             raise _wrong_stage(candidate, "Reject it first.")
         ModelGate.objects.filter(service=service).update(weights={})
     elif row.stage not in OPEN:
-        raise _wrong_stage(row, "Only a version on its way to live can be rejected. Promote another to replace it.")
+        raise _wrong_stage(row, "Only a version that is being promoted can be rejected. Promote another to replace it.")
     move(row, ModelStage.REJECTED, f"Rejected by {user.email}. {comment}".strip(), user)
 
 
 @transaction.atomic
 def promote(service: Service, user: User, version: int) -> None:
-    """End a canary early, return to a version that has been live, or send any other through the gate again."""
+    """End a canary early, return to a version that has been live, or check any other against the rules again."""
     row = _locked(service, version)
     if row.stage == ModelStage.CANARY:
         move(row, ModelStage.PROMOTING, "The canary was ended early.", user)

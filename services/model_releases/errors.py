@@ -6,14 +6,16 @@ from anywhere.lib.errors import ConflictFault, NotFoundFault
 
 NO_REGISTRY = "No model registry is bound. Name an installed MLflow service in bindings.mlflow."
 NO_MONITORING = "The cluster has no monitoring. Install it on the cluster's page."
-STAYS = "Its versions, sign-offs and images would not follow. Install a service with its own go-live rules there."
+STAYS = (
+    "Its versions, approvals and images would not be transferred. Install a service with its own promotion rules there."
+)
 UNWATCHED = "A canary needs monitoring. Install it on the cluster's page, or set promotion.canary.percent to 0."
 PAUSED = "Automation is paused."
 NOT_APPLIED = "The last change of the service was not applied. Retry it or roll it back."
 
 
 class ModelVersionNotFound(NotFoundFault):
-    """The gate has not seen this version."""
+    """The promotion rules have not seen this version."""
 
     code = "model.version_not_found"
     title = "There is no such version"

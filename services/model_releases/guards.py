@@ -31,17 +31,21 @@ def refusals(service: Service, choice: Choice) -> Iterator[GuardRefusal]:
         return
     values = merged(choice.version, choice.plan, choice.values)
     if without_sizes(values.get("models") or []) != without_sizes(selectors.entries_of(service)):
-        detail = "Go-live rules set the versions and their weights. Only their replicas, CPU and memory can be edited."
-        way = "Let a version go live on the Versions tab, or with `anywhere models promote`."
+        detail = (
+            "Promotion rules set the versions and their weights. Only their replicas, CPU and memory can be edited."
+        )
+        way = "Promote a version on the Versions tab, or with `anywhere models promote`."
         yield GuardRefusal(code=CODE, path="models", detail=detail, way=way)
     is_strict = service.organization.needs_second_person
     stays_on = "promotion" in choice.version.definition and find(values, "promotion.model")
     if not stays_on and (is_strict or service.model_versions.exists()):
-        detail, way = "The go-live rules of this service cannot be turned off.", "Install another one without them."
+        detail, way = "The promotion rules of this service cannot be turned off.", "Install another one without them."
         yield GuardRefusal(code=CODE, path="promotion.model", detail=detail, way=way)
     for path in service.version.definition["promotion"].get("protected", []) if is_strict else []:
         if find(choice.values, path) != find(service.values, path):
-            detail = f"{path} decides which code answers requests, and the organization requires a second person."
+            detail = (
+                f"{path} decides which code answers requests, and the organization requires approval by another member."
+            )
             yield GuardRefusal(
-                code=CODE, path=path, detail=detail, way="Ask an owner to lift that rule for the change."
+                code=CODE, path=path, detail=detail, way="Ask an owner to turn that rule off for the change."
             )

@@ -35,10 +35,10 @@ def _open_matters(now: datetime) -> Iterator[Observation]:
         name = f"Version {version.number} of {version.model[:60]}"
         if selectors.approvals_missing(version):
             yield _about(
-                version.service, "model.waiting", "info", f"{name} waits for sign-off", "It gets no traffic yet."
+                version.service, "model.waiting", "info", f"{name} waits for approval", "It gets no traffic yet."
             )
         elif version.stage in (ModelStage.ROLLED_BACK, ModelStage.FAILED) and version.since > now - SETBACK_SHOWN:
-            yield _about(version.service, "model.not_promoted", "warning", f"{name} did not go live", version.reason)
+            yield _about(version.service, "model.not_promoted", "warning", f"{name} was not promoted", version.reason)
 
 
 def _about(service: Service, code: str, severity: str, title: str, detail: str) -> Observation:

@@ -6,17 +6,17 @@ from collections.abc import Collection
 
 from anywhere.lib.errors import ConflictFault
 
-SAME_CLUSTER = "It is on that cluster already."
-PRACTICE = "Nothing moves between practice clusters and real ones."
-NO_STORAGE = "Its data travels through the backup storage. An owner sets that in Settings → Backup storage."
+SAME_CLUSTER = "It is already on that cluster."
+PRACTICE = "Services cannot move between practice clusters and real ones."
+NO_STORAGE = "Its data is transferred through the backup storage. An owner sets that in Settings → Backup storage."
 LOCAL_STORAGE = (
-    "Its data travels through the backup storage, whose address works in one cluster only. "
-    "Set it with an endpoint that both clusters reach."
+    "Its data is transferred through the backup storage, whose address works in one cluster only. Set it with an"
+    " endpoint that both clusters reach."
 )
-IS_STORAGE = "It is the backup storage, which cannot travel through itself. Set another storage first."
+IS_STORAGE = "It is the backup storage, which the move itself needs. Set another storage first."
 IS_STANDBY = "It is a standby. Create a standby on the other cluster, and uninstall this one."
-HAS_STANDBY = "It has a standby, which would not follow. Let it take over or uninstall it first."
-KEEPS_WAY_BACK = "It keeps the data of its former major version. Finish that upgrade first, or roll it back."
+HAS_STANDBY = "It has a standby, which would stop replicating. Promote or uninstall the standby first."
+KEEPS_WAY_BACK = "It retains the data of its previous major version. Finish that upgrade first, or roll it back."
 SUSPENDED = "It is suspended. Resume it first."
 NOT_RUNNING = "It has not been seen running with its present values. Wait for that, or roll it back."
 BEING_MOVED = "It is being moved."

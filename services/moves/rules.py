@@ -16,7 +16,7 @@ PROMOTION_SECONDS, STOP_SECONDS, JOB_SECONDS, START_SECONDS = 45, 10, 10, 60
 _REMOVE = {"remove": "Uninstall {name} on {source}"}
 _STOP_AND_START = {"stop": "Stop {name} on {source}", "start": "Start {name} on {target}", **_REMOVE}
 TITLES: dict[Method, dict[str, str]] = {
-    "standby": {"prepare": "Create a standby of {name}", "start": "Let {name} take over on {target}", **_REMOVE},
+    "standby": {"prepare": "Create a standby of {name}", "start": "Promote {name} on {target}", **_REMOVE},
     "volumes": {"prepare": "Copy {name} while it runs", "copy": "Copy the last changes of {name}", **_STOP_AND_START},
     "install": _STOP_AND_START,
 }

@@ -56,7 +56,7 @@ class NothingLeft(ConflictFault):
 
 def nothing_to_continue(name: str) -> NothingLeft:
     """Return the error of continuing a change that is complete or undone."""
-    return NothingLeft(f"No change of the copies of {name} has stopped before its end.")
+    return NothingLeft(f"No change of the copies of {name} is unfinished.")
 
 
 def nothing_to_undo(name: str) -> NothingLeft:

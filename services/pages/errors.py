@@ -11,47 +11,47 @@ FORWARD = "`anywhere connect NAME --forward` forwards a local port to the servic
 
 
 class PageNotFound(NotFoundFault):
-    """There is no page at this address, or you do not have access to it."""
+    """There is no web UI at this address, or you do not have access to it."""
 
     code = "page.not_found"
-    title = "There is no such page"
+    title = "There is no such web UI"
 
 
 def page_not_found() -> PageNotFound:
     """Return the error of an address that leads to no page."""
     return PageNotFound(
-        "No service that you may see has a page at this address. Open it from the service in the portal."
+        "No service that you may see has a web UI at this address. Open it from the service in the portal."
     )
 
 
 def unknown_page(name: str, known: Sequence[str]) -> PageNotFound:
     """Return the error of a page that the service does not have."""
-    there = f"There are: {', '.join(known)}." if known else "The service has no web page."
-    return PageNotFound(f"There is no page {name!r}. {there}")
+    there = f"There are: {', '.join(known)}." if known else "The service has no web UI."
+    return PageNotFound(f"There is no web UI {name!r}. {there}")
 
 
 def page_switched_off(service: str, name: str, settings: Sequence[str]) -> PageNotFound:
     """Return the error of a page that is available only with other values."""
-    return PageNotFound(switched_off(f"The page {name}", service, settings))
+    return PageNotFound(switched_off(f"The web UI {name}", service, settings))
 
 
 class ForeignRequest(ForbiddenFault):
-    """A service's web page rejects cross-site requests."""
+    """A service's web UI rejects cross-site requests."""
 
     code = "page.foreign_request"
     title = "This request is refused"
 
 
 class PagesOff(ConflictFault):
-    """This portal cannot serve web pages of services at a host name of their own."""
+    """This portal cannot serve services' web UIs at separate host names."""
 
     code = "page.switched_off"
-    title = "Web pages of services are switched off"
+    title = "Web UIs of services are turned off"
 
 
 def pages_off() -> PagesOff:
     """Return the error of a portal without an address for pages."""
-    return PagesOff("An administrator of the portal switches them on with ANYWHERE_PAGES_URL. Meanwhile: " + FORWARD)
+    return PagesOff("An administrator of the portal turns them on with ANYWHERE_PAGES_URL. Meanwhile: " + FORWARD)
 
 
 def pages_without_https() -> PagesOff:
@@ -60,10 +60,10 @@ def pages_without_https() -> PagesOff:
 
 
 class PageClosed(ConflictFault):
-    """The page cannot be opened now."""
+    """The web UI cannot be opened now."""
 
     code = "page.unavailable"
-    title = "This page cannot be opened now"
+    title = "This web UI cannot be opened now"
 
 
 def page_of_uninstalled(service: str) -> PageClosed:
@@ -73,7 +73,10 @@ def page_of_uninstalled(service: str) -> PageClosed:
 
 def page_of_suspended(service: str) -> PageClosed:
     """Return the error of a service that is suspended."""
-    return PageClosed(f"{service} is suspended; its data is kept. To start it: anywhere services resume {service}")
+    return PageClosed(
+        f"{service} is suspended; its data is retained. Resume it in the portal, or run: anywhere services resume"
+        f" {service}"
+    )
 
 
 def page_unreachable(service: str, port: int) -> PageClosed:
@@ -117,7 +120,7 @@ def store_rejected(service: str, status: int, reason: str) -> StoreRejected:
 
 
 class VisitEnded(ForbiddenFault):
-    """The cookie of a page is not valid any more."""
+    """The cookie of a web UI is no longer valid."""
 
     code = "page.visit_ended"
     title = "Open this page from the portal"

@@ -8,10 +8,10 @@ from anywhere.lib.errors import ConflictFault, UserFault
 
 
 class InvalidPolicy(UserFault):
-    """The policy does not suit the service; the detail says why."""
+    """The policy does not apply to the service; the detail says why."""
 
     code = "policy.invalid"
-    title = "This policy does not suit the service"
+    title = "This policy does not apply to the service"
 
 
 class PolicyConflict(ConflictFault):
@@ -96,12 +96,16 @@ def limit_too_low(size: str) -> InvalidPolicy:
 def unknown_upkeep(service: str, known: Iterable[str]) -> InvalidPolicy:
     """Return the error with the procedures that the package declares as upkeep."""
     names = ", ".join(known)
-    return invalid("procedure", f"Choose one of: {names}." if names else f"The version of {service} has no upkeep.")
+    return invalid(
+        "procedure", f"Choose one of: {names}." if names else f"The version of {service} has no scheduled maintenance."
+    )
 
 
 def upkeep_stays() -> PolicyConflict:
     """Return the error for removing the policy `upkeep`."""
-    return PolicyConflict("Upkeep comes with the package and cannot be removed. Turn its schedule off instead.")
+    return PolicyConflict(
+        "Scheduled maintenance is part of the package and cannot be removed. Turn its schedule off instead."
+    )
 
 
 def no_idle_limit() -> InvalidPolicy:

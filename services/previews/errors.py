@@ -12,7 +12,7 @@ class PreviewRefused(ConflictFault):
     """The environment cannot have previews, or the pull request is not the one that was allowed."""
 
     code = "preview.not_possible"
-    title = "There can be no such preview"
+    title = "This preview cannot be created"
 
 
 def no_app_from_git(name: str) -> PreviewRefused:
@@ -52,4 +52,4 @@ def without_app(repository: str) -> PreviewRefused:
 
 def without_owner() -> PreviewRefused:
     """Return why no preview is made in the name of somebody who has lost the role."""
-    return PreviewRefused("Whoever turned previews on may no longer change services. Save their settings again.")
+    return PreviewRefused("The person who turned previews on may no longer change services. Save their settings again.")

@@ -209,7 +209,7 @@ def _deploy(preview: Preview, row: PreviewSettings, environment: Environment) ->
         if service in of_request:
             changes.append(_request_change(service, row, summary, overlay([patch, _commit_patch(preview)])))
         elif patch:
-            changes.append(_request_change(service, row, f"Take the variables of {row.source.reference}", patch))
+            changes.append(_request_change(service, row, f"Apply the variables of {row.source.reference}", patch))
     request_parent(environment, row.requested_by, "deploy_environment", summary, changes)
 
 

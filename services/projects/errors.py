@@ -12,7 +12,7 @@ class InvalidEnvironment(UserFault):
     """The name of a project or an environment, or its namespace, cannot be used."""
 
     code = "project.invalid"
-    title = "This name or place cannot be used"
+    title = "This name or namespace cannot be used"
 
 
 def namespace_out_of_reach(cluster: str, namespace: str) -> InvalidEnvironment:
@@ -29,7 +29,7 @@ class EnvironmentTaken(ConflictFault):
     """The organization has a project or an environment of this name, or an environment in this place."""
 
     code = "project.taken"
-    title = "This name or place is taken"
+    title = "This name or namespace is taken"
 
 
 def name_taken(name: str) -> EnvironmentTaken:
@@ -89,7 +89,7 @@ def no_backup_of(name: str) -> EnvironmentRefused:
 
 def nothing_held(name: str) -> EnvironmentRefused:
     """Return the error for accepting credentials where no work waits for that."""
-    return EnvironmentRefused(f"{name} holds no work back, so there is nothing to accept.")
+    return EnvironmentRefused(f"{name} has no paused workloads, so there is nothing to accept.")
 
 
 def unknown_service(field: str, name: str, known: Iterable[str]) -> EnvironmentRefused:
@@ -124,7 +124,9 @@ def bound_in_circle(names: Iterable[str]) -> EnvironmentRefused:
 
 def namespace_in_use(namespace: str, cluster: str) -> EnvironmentRefused:
     """Return the error for a copy into a namespace that has services or kept volumes."""
-    return EnvironmentRefused.of_field("namespace", f"{namespace} on {cluster} has services or kept volumes already.")
+    return EnvironmentRefused.of_field(
+        "namespace", f"{namespace} on {cluster} already has services or retained volumes."
+    )
 
 
 def source_unscrubbed(name: str) -> EnvironmentRefused:
@@ -139,7 +141,7 @@ def unknown_environment(name: str, known: Iterable[str]) -> EnvironmentRefused:
 
 def nothing_to_promote(source: str, target: str) -> EnvironmentRefused:
     """Return the error for environments without an app of the same name."""
-    return EnvironmentRefused(f"No app of {source} has a namesake in {target}.")
+    return EnvironmentRefused(f"No app of {source} has an app of the same name in {target}.")
 
 
 def not_deployed(name: str, source: str) -> EnvironmentRefused:

@@ -34,7 +34,7 @@ class Updates(PolicyKind):
     def check(self, service: Service, spec: Spec) -> Spec:
         """Return the spec; raise PolicyConflict while the service has the other form of the setting."""
         if UpdateChoice.objects.filter(service=service).exists():
-            raise already_there("Install the versions that the publisher rolls out")
+            raise already_there("Install the versions that the provider rolls out")
         return spec
 
     def next_runs(self, service: Service, spec: Spec, now: datetime) -> list[datetime]:

@@ -53,13 +53,13 @@ def next_target(service: Service, level: str) -> tuple[Target | None, str]:
             continue
         untried = levels.candidates(level, present, offered, _tried(service, path))
         if newest[0] not in untried:
-            reasons.append((Target(newest[0], path), "It failed here or was taken back, so it is not retried."))
+            reasons.append((Target(newest[0], path), "It failed here or was rolled back, so it is not retried."))
         for version in untried:
             target = Target(version, path, None if path else service.package.versions.filter(version=version).first())
             if target.needs_fetch or not (obstacle := _obstacle(service, level, target)):
                 return target, ""
             reasons.append((target, obstacle))
-    return None, next((f"The {target} is left to you. {why}" for target, why in reasons), "")
+    return None, next((f"The {target} must be installed manually. {why}" for target, why in reasons), "")
 
 
 def _offers(service: Service) -> Iterator[tuple[str, str, list[str]]]:
@@ -132,7 +132,7 @@ def _server_obstacle(service: Service, level: str, choice: Choice) -> str:
         if not levels.reaches(level, str(before), str(after)):
             return f"The server would go from {before} to {after}, which is no {level} update."
         if path not in rolling:
-            return f"The package does not call the change from {before} to {after} rolling."
+            return f"The package does not declare the change from {before} to {after} a rolling update."
     before, after = service.version.app_version, choice.version.app_version
     is_undeclared = not version_paths(definition) and versions.is_version(before) and versions.is_version(after)
     if is_undeclared and versions.key(before).major != versions.key(after).major:

@@ -78,7 +78,7 @@ def _of_withdrawal(version: Version, versions: Sequence[Version]) -> VersionAdvi
         stable, key=lambda other: (other.position > version.position, not other.is_staged, other.position), default=None
     )
     if version.successor and all(other.version != version.successor for other in versions):
-        advice = f"Its provider recommends the package {version.successor} in its place."
+        advice = f"Its provider recommends the package {version.successor} as its replacement."
     else:
         advice = _advice(target)
     title = f"{version.package.title} {version.version} was withdrawn by its provider"

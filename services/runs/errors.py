@@ -59,7 +59,7 @@ def in_progress(number: int) -> RunInProgress:
 
 def ended(number: int) -> RunEnded:
     """Return the error for stopping a run that is over."""
-    return RunEnded(f"Run {number} is over, so there is nothing to stop.")
+    return RunEnded(f"Run {number} has ended, so there is nothing to stop.")
 
 
 def run_not_found(name: str, kept: int) -> RunNotFound:

@@ -56,7 +56,7 @@ def trigger_of(job: Raw) -> str:
 def status_of(job: Raw, pods: Sequence[Raw], events: Sequence[Raw], now: datetime) -> RunStatus:
     """Return the status of a Job's run."""
     health, failures = jobs.job(job), number_at(job, "status", "failed")
-    retried = f"{plural(failures, 'pod')} failed on the way." if failures else ""
+    retried = f"{plural(failures, 'pod')} failed during the run." if failures else ""
     if health.code == "job.complete":
         return RunStatus(SUCCEEDED, retried, parse_time(text_at(job, "status", "completionTime")) or now)
     if health.code == "job.failed":

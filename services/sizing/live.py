@@ -42,13 +42,13 @@ QUERIES = {  # of the busiest pod at each time, since all pods of a workload get
     "memory": "max(max_over_time(container_memory_working_set_bytes{{{0}}}[{1}s]))",
 }
 READY = "From {} of history: the peak of memory and the 90th percentile of CPU, each plus 15 %."
-SIMULATED = "This is a practice cluster: the use is simulated, always as a share of the request."
+SIMULATED = "This is a practice cluster: usage is simulated, always as a share of the request."
 TOO_LITTLE = "Advice needs {} hours of history, and Prometheus has {} of this service. Come back later."
 NOT_INSTALLED = "Advice needs a day of history, and this cluster has no monitoring. Install it on the cluster's page."
-NO_WORKLOADS = "The service has no workloads that keep running, so there is no use to measure."
+NO_WORKLOADS = "The service has no workloads that keep running, so there is no usage to measure."
 NO_BLOCKS = (
-    "No value named resources sets the requests of its containers. If its chart has another way to set them, compare "
-    "them with the use in its metrics."
+    "No value named resources sets the requests of its containers. If its chart has another way to set them, compare"
+    " them with the usage in its metrics."
 )
 Render = Callable[[Values], list[Object]]  # the chart's objects with these values over the service's own
 

@@ -55,9 +55,9 @@ def request_promotion(standby: Service, user: User, *, is_source_off: bool = Fal
     if row.stage == Stage.FOLLOWING:
         _check_handover(row, is_source_off=is_source_off)
     write_audit(standby.organization, user, "service.promote_standby", standby, {"source_is_off": is_source_off})
-    plans.note(row.source.cluster, row.source.name, "Suspend: its standby takes over")
+    plans.note(row.source.cluster, row.source.name, "Suspend: its standby is being promoted")
     twins.note_promotion(row.source, standby)
-    summary = f"Take over from {errors.named(row.source)}"
+    summary = f"Promote to replace {errors.named(row.source)}"
     return _request(row, standby, user, "promote_standby", summary, is_source_off=is_source_off)
 
 
@@ -107,7 +107,7 @@ def reconcile_source(standby: Standby) -> None:
     if row.stage in TAKEN_OVER:
         set_suspension(source, Suspension.SUSPENDED)
     elif not source.suspension:
-        _request(row, source, None, "reopen_source", "Admit clients again")
+        _request(row, source, None, "reopen_source", "Accept clients again")
 
 
 def set_suspension(source: Service, wanted: Suspension, parent: Operation | None = None) -> Operation:
@@ -117,7 +117,9 @@ def set_suspension(source: Service, wanted: Suspension, parent: Operation | None
     user = parent.requested_by if parent else None
     if wanted == Suspension.RESUMING:
         return service_requests.start_operation(source, user, "resume", "Resume", parent=parent)
-    return service_requests.start_operation(source, user, "suspend", "Suspend: its standby takes over", parent=parent)
+    return service_requests.start_operation(
+        source, user, "suspend", "Suspend: its standby is being promoted", parent=parent
+    )
 
 
 def check_operation(service: Service, kind: str, parent: Operation | None) -> None:

@@ -10,9 +10,9 @@ NOT_DECLARED = "Its package has no standbys."
 VERSION_TOO_OLD = "Its version of the package has no standbys. Upgrade it first."
 IS_STANDBY = "It is a standby itself."
 NOT_RUNNING = "It is not running."
-NOT_ARCHIVED = "A standby is fed from the backup storage. Turn on its backups there first."
+NOT_ARCHIVED = "A standby replicates from the backup storage. Turn on its backups there first."
 NO_BACKUP = "A standby starts from a backup of the running major version. Wait for it, or back it up now."
-IS_PRIMARY = "It takes writes: it took over outside the portal."
+IS_PRIMARY = "It accepts writes: it was promoted outside the portal."
 
 
 def named(service: Service) -> str:
@@ -33,10 +33,10 @@ class NoStandby(ConflictFault):
 
 
 class NotPromotable(ConflictFault):
-    """The service is no standby, does not run as it should, or another standby has taken over."""
+    """The service is not a standby or is not running properly, or another standby was promoted."""
 
     code = "standby.not_promotable"
-    title = "It cannot take over"
+    title = "The standby cannot be promoted"
 
 
 def not_a_standby(service: Service) -> NotPromotable:
@@ -51,21 +51,21 @@ def not_settled(standby: Service) -> NotPromotable:
 
 def replaced(successor: Service) -> NotPromotable:
     """Return the error for a standby whose source has handed over to another."""
-    return NotPromotable(f"{named(successor)} has taken over. Uninstall this standby, and create one of that service.")
+    return NotPromotable(f"{named(successor)} was promoted. Uninstall this standby, and create one of that service.")
 
 
 class SourceUnavailable(ConflictFault):
-    """The source cannot hand over, and nobody has confirmed that it is off."""
+    """The source cannot switch over, and nobody has confirmed that it is off."""
 
     code = "standby.source_unavailable"
-    title = "The source cannot hand over"
+    title = "The source cannot switch over"
 
 
 def source_unavailable(source: Service) -> SourceUnavailable:
     """Return the error of a planned promotion without a running source."""
     return SourceUnavailable(
-        f"{named(source)} is stopped or cannot be reached. Bring it back to lose nothing, or confirm that it is off "
-        "(--source-is-off): what the standby lacks is then lost."
+        f"{named(source)} is stopped or cannot be reached. Bring it back to avoid data loss, or confirm that it is off"
+        " (CLI: --source-is-off): writes that the standby has not received are then lost."
     )
 
 
@@ -78,29 +78,31 @@ class SourceRunning(ConflictFault):
 
 def source_running(source: Service) -> SourceRunning:
     """Return the error of a promotion that would lose writes without need."""
-    return SourceRunning(f"{named(source)} is healthy. Let it hand over, which loses nothing, or suspend it first.")
+    return SourceRunning(
+        f"{named(source)} is healthy. Do a planned switchover, which loses no data, or suspend it first."
+    )
 
 
 class FormerPrimary(ConflictFault):
     """The service was replaced by its standby."""
 
     code = "standby.former_primary"
-    title = "Its standby has taken over"
+    title = "Its standby was promoted"
 
 
 def former_primary(source: Service, successor: Service) -> FormerPrimary:
     """Return the error of starting a former primary."""
     return FormerPrimary(
-        f"{named(source)} stays stopped, so that only {named(successor)} takes writes. To run it as a separate "
-        f"service, release it under Settings → Availability or with `anywhere standbys release {source.name}`."
+        f"{named(source)} stays stopped, so that only {named(successor)} accepts writes. To run it as a separate"
+        f" service, release it under Settings → Availability or with `anywhere standbys release {source.name}`."
     )
 
 
 def data_of_former_primary(source: Service, successor: Service) -> FormerPrimary:
     """Return the error of an install that would find the volumes of a former primary."""
     return FormerPrimary(
-        f"{named(successor)} has taken over, and {source.cluster.name} still has the volumes of the former primary "
-        f"{source.name}. Choose another name, delete that data, or run `anywhere standbys release {source.name}`."
+        f"{named(successor)} was promoted, and {source.cluster.name} still has the volumes of the former primary"
+        f" {source.name}. Choose another name, delete that data, or run `anywhere standbys release {source.name}`."
     )
 
 
@@ -121,14 +123,14 @@ class NotFormerPrimary(ConflictFault):
 
 def not_former_primary(service: Service) -> NotFormerPrimary:
     """Return the error of releasing a service that is not held."""
-    return NotFormerPrimary(f"No standby has taken over from {named(service)}.")
+    return NotFormerPrimary(f"No standby of {named(service)} was promoted.")
 
 
 def release_not_confirmed(name: str) -> ConfirmationMissing:
     """Return the error of a release without the service's name."""
-    return ConfirmationMissing.of_field("confirm", f"Type {name} to let it take writes beside its successor.")
+    return ConfirmationMissing.of_field("confirm", f"Type {name} to let it accept writes beside the new primary.")
 
 
 def left_behind_by_upgrade(standby: Service) -> str:
     """Return the warning before the major version of a standby's source changes."""
-    return f"The standby {named(standby)} does not follow to another major version. Create it again afterwards."
+    return f"The standby {named(standby)} cannot replicate across major versions. Create it again afterwards."

@@ -43,7 +43,7 @@ def mirror_refusals(service: Service, choice: Choice) -> Iterator[GuardRefusal]:
                 detail = f"Its standby {name} could not read it after a change of {path}."
                 yield GuardRefusal(MIRROR_CODE, path, detail, f"Uninstall {name}, and create it again afterwards.")
         if logins.entries(before) != logins.entries(after) and "users" not in _running(row.service).definition:
-            detail = f"The version of its standby {name} knows neither rotated passwords nor the logins of bindings."
+            detail = f"The version of its standby {name} supports neither rotated passwords nor the logins of bindings."
             yield GuardRefusal(MIRROR_CODE, logins.LOGINS, detail, f"Upgrade {name} first.")
 
 

@@ -42,14 +42,14 @@ def _problems(now: datetime) -> Iterator[Observation]:
         yield _observation(row.service, "standby.behind", "warning", title, f"{row.problem} {has}".strip(), way)
     for row in rows.filter(selectors.SOURCE_MAY_RUN, is_source_fenced=False).exclude(operation__state__in=ACTIVE):
         title = f"The former primary {named(row.source)} is not stopped"
-        detail = f"{named(row.service)} has taken over. The portal suspends it as soon as its cluster answers."
-        way = "Keep clients away from it. If its cluster is gone for good, remove its entry."
+        detail = f"{named(row.service)} was promoted. The portal suspends it as soon as its cluster answers."
+        way = "Keep clients away from it. If its cluster is permanently lost, remove its entry."
         yield _observation(row.source, "standby.source_not_stopped", "warning", title, detail, way)
     for row in rows.filter(selectors.FENCE_IS_LEFT).exclude(
         operation__state__in=ACTIVE, operation__requested_by__isnull=False
     ):
-        title, detail = f"{named(row.source)} may refuse clients", "It was fenced for the takeover by a standby."
-        way = "Bring all its servers back. The portal then admits clients again."
+        title, detail = f"{named(row.source)} may refuse clients", "It was fenced for the promotion of a standby."
+        way = "Bring all its servers back. The portal then lets clients connect again."
         yield _observation(row.source, "standby.source_fenced", "critical", title, detail, way)
 
 

@@ -56,12 +56,12 @@ def _of_message(message: SupportMessage, is_first: bool) -> Observation:
             key,
             since=message.created_at,
             code="support.answered",
-            title=f"{request.provider.name} has written about {service.name}",
+            title=f"{request.provider.name} sent a message about {service.name}",
             next="Read the message in the service's Settings, under Support.",
             service=Subject(service.pk, service.name),
             package=service.package.name,
         )
-    verb = "asks for support with" if is_first else "has written about"
+    verb = "asks for support with" if is_first else "sent a message about"
     return Observation(
         request.provider.organization_id,
         key,

@@ -8,6 +8,7 @@ from datetime import datetime
 
 from anywhere.kubernetes.health.sentences import plural
 from anywhere.lib.errors import AppError, ConflictFault, UserFault
+from anywhere.operations.errors import kind_in_words
 
 
 class RequestOpen(ConflictFault):
@@ -112,7 +113,7 @@ def node_unconfirmed() -> ActionNotAllowed:
 
 def customer_is_busy(kind: str) -> ActionNotAllowed:
     """Return the error for an action during an operation of the customer."""
-    return ActionNotAllowed(f"An operation of the customer ({kind}) has not finished. Retry after it.")
+    return ActionNotAllowed(f"An operation of the customer ({kind_in_words(kind)}) has not finished. Retry after it.")
 
 
 @contextmanager
@@ -153,7 +154,7 @@ class IncidentNotOver(ConflictFault):
     """An incident cannot be resolved while one of its critical alerts is failing."""
 
     code = "incident.not_over"
-    title = "This incident is not over"
+    title = "This incident is still active"
 
 
 def incident_not_over(alerts: int) -> IncidentNotOver:

@@ -13,7 +13,7 @@ PANEL_FIELDS = ("id", "title", "help", "kind", "unit", "series")
 DETAILS = {
     "no_data": "The customer's Prometheus has no data for this time.",
     "unreachable": "The customer's cluster or its Prometheus does not answer.",
-    "not_installed": "The customer's cluster has no Prometheus, so there are no plots.",
+    "not_installed": "The customer's cluster has no Prometheus, so there are no graphs.",
 }
 
 

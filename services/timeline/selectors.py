@@ -29,7 +29,7 @@ STARTING = (  # the order of a pod's startup events; their timestamps have whole
 )  # fmt: skip
 _OF_VERDICTS = {"degraded": "warning", "failed": "critical"}
 _OF_STATES = {State.FAILED: "critical", State.CANCELLED: "warning"}
-_OF_TAKEOVERS = {FAILOVER: "The former leader failed.", SWITCHOVER: "The former leader handed over."}
+_OF_TAKEOVERS = {FAILOVER: "The former leader failed.", SWITCHOVER: "This was a planned switchover."}
 Entry = dict[str, Any]
 
 

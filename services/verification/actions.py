@@ -87,7 +87,7 @@ def request_verification(
     names_of_all = ", ".join(version.package.title for version in versions)
     operation = operations.request(
         kind="verify_cluster", organization=cluster.organization, requested_by=user, steps=steps, supersede=False,
-        summary=f"Soak with seed {seed}: {names_of_all}" if soak else f"Verify {names_of_all}",
+        summary=f"Soak test with seed {seed}: {names_of_all}" if soak else f"Verify {names_of_all}",
         subject=("verify", cluster.pk, cluster.name),
         input={"namespace": namespace, "trials": trials, "options": dict(options), "conformance": bool(suite), **soak},
     )  # fmt: skip

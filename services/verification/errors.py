@@ -11,7 +11,7 @@ from anywhere.operations.errors import OperationFailed
 NO_STORAGE = "There is no backup storage. Set one on the Backups page, or with `anywhere backups storage set`."
 NO_BACKUP = "No backup was taken."
 AFTER_FAILURE = "An earlier check failed."
-NO_COUNT = "Its backups leave the ledger out, and it declares no count that could be compared."
+NO_COUNT = "Its backups leave out the test client's data, and it declares no count that could be compared."
 DATA_LEFT_OUT = "Backups leave out the data that clients write."
 NODE_NOT_REQUESTED = "It was not requested, since somebody has to turn a node off."
 NODE_STAYED_ON = "Nobody turned the node off."
@@ -31,12 +31,12 @@ NOT_SCALED_OUT = "It was not scaled out."
 NO_RULES = "The package has no alert rules."
 NO_MONITORING = "The cluster has no monitoring, or the service's metrics are off."
 NO_PREVIOUS = "No earlier version is published."
-PREVIOUS_UNFIT = "The previous version cannot be installed with the suite's plan and values."
-NO_SMALLER_PLAN = "The suite tests the smallest plan."
+PREVIOUS_UNFIT = "The previous version cannot be installed with the conformance tests' plan and values."
+NO_SMALLER_PLAN = "The conformance tests already use the smallest plan."
 GROWTH_REFUSED = "The package refuses the change from its smallest plan."
-SMALLEST_UNFIT = "The smallest plan cannot be installed with the suite's values."
-STILL_OPEN = "Waiting until the former password is refused"
-REMOVED = "The scratch services were removed."
+SMALLEST_UNFIT = "The smallest plan cannot be installed with the conformance tests' values."
+STILL_OPEN = "Waiting until the old password is refused"
+REMOVED = "The temporary services were removed."
 
 
 class CannotVerify(ConflictFault):
@@ -53,24 +53,26 @@ def practice_cluster(name: str) -> CannotVerify:
 
 def not_with_defaults(package: str, why: str) -> CannotVerify:
     """Return the error for a package that needs values or a namespace of its own."""
-    return CannotVerify(f"{package} cannot be installed with its defaults in a scratch namespace. {why}")
+    return CannotVerify(f"{package} cannot be installed with its defaults in a temporary namespace. {why}")
 
 
 def no_suite(package: str, version: str) -> CannotVerify:
     """Return the error for a version that does not say how it is tested."""
-    return CannotVerify(f"{package} {version} has no `conformance` in its package.yaml. Verify it without the suite.")
+    return CannotVerify(
+        f"{package} {version} has no `conformance` in its package.yaml. Verify it without the conformance tests."
+    )
 
 
 def not_the_provider(package: str) -> CannotVerify:
     """Return the error for a result that another organization wants to publish."""
     return CannotVerify(
-        f"Only an owner of the organization that provides {package} can publish a result, from a cluster of that "
-        "organization. Run the suite without publishing."
+        f"Only an owner of the organization that provides {package} can publish a result, from a cluster of that"
+        " organization. Run the tests without publishing."
     )
 
 
 class CheckFailed(OperationFailed):
-    """A check of the conformance suite has failed. Its title is published with the version."""
+    """A conformance test has failed. Its title is published with the version."""
 
     def __init__(self, code: str, title: str, detail: str) -> None:
         super().__init__(detail, code=f"conformance.{code}", title=title, whose="package")
@@ -92,40 +94,42 @@ def not_killed(container: str, why: str) -> str:
 
 def ledger_not_started(why: str) -> CheckFailed:
     """Return the failure of a ledger whose pod does not start."""
-    return CheckFailed("ledger_not_started", "The ledger did not start", why)
+    return CheckFailed("ledger_not_started", "The test client did not start", why)
 
 
 def ledger_lost(log: Sequence[str], secrets: Collection[str]) -> CheckFailed:
     """Return the failure of a ledger whose pod has ended or is gone."""
     detail = f"Its pod has ended, so nobody knows what was acknowledged. {_quoted(log, secrets)}"
-    return CheckFailed("ledger_lost", "The ledger's record was lost", detail.strip())
+    return CheckFailed("ledger_lost", "The test client's record was lost", detail.strip())
 
 
 def ledger_too_long() -> CheckFailed:
     """Return the failure of a ledger that prints more than the portal reads."""
-    return CheckFailed("ledger_too_long", "The ledger is too long", "Let it write about ten numbers a second.")
+    return CheckFailed(
+        "ledger_too_long", "The test client's record is too long", "Let it write about ten numbers a second."
+    )
 
 
 def no_writes(when: str, seconds: int, complaints: Sequence[str]) -> CheckFailed:
     """Return the failure of a service that acknowledges nothing, with the ledger's last errors."""
-    detail = f"The ledger tried for {seconds} seconds. {_quoted(complaints) or 'It printed no error.'}"
-    return CheckFailed("no_writes", f"Writes did not flow {when}", detail)
+    detail = f"The test client tried for {seconds} seconds. {_quoted(complaints) or 'It printed no error.'}"
+    return CheckFailed("no_writes", f"No writes succeeded {when}", detail)
 
 
 def not_read(why: str) -> CheckFailed:
     """Return the failure of the ledger's read."""
-    return CheckFailed("not_read", "The ledger could not be read", why or "Its read printed no number.")
+    return CheckFailed("not_read", "The test client's data could not be read", why or "Its read printed no number.")
 
 
 def never_written(count: int) -> CheckFailed:
     """Return the failure of a read that prints numbers which no check has written."""
-    detail = f"The ledger's read printed {count} of them. It must print only what the server has stored."
+    detail = f"The test client's read printed {count} of them. It must print only what the server has stored."
     return CheckFailed("never_written", "Numbers were read that nobody wrote", detail)
 
 
 def writes_lost(lost: int) -> CheckFailed:
     """Return the failure of a service that lacks what it has acknowledged."""
-    return CheckFailed("writes_lost", "Acknowledged writes were lost", f"The ledger's read lacks {lost} of them.")
+    return CheckFailed("writes_lost", "Acknowledged writes were lost", f"The test client's read lacks {lost} of them.")
 
 
 def not_counted(log: Sequence[str], secrets: Collection[str]) -> CheckFailed:
@@ -140,7 +144,11 @@ def other_count(original: str, restored: str) -> CheckFailed:
 
 def former_password_works() -> CheckFailed:
     """Return the failure of a rotation that ends nothing."""
-    return CheckFailed("not_rotated", "The former password still works", "The binding from before reads the ledger.")
+    return CheckFailed(
+        "not_rotated",
+        "The old password still works",
+        "The binding from before the rotation can still read the test client's data.",
+    )
 
 
 def no_leader(seconds: int) -> CheckFailed:
@@ -172,8 +180,8 @@ def node_stayed_cordoned(node: str) -> CheckFailed:
 
 def other_verdict(verdict: str, client: str, reason: str = "") -> CheckFailed:
     """Return the failure of a verdict that a client would not share."""
-    detail = f"The portal says {verdict}, while the ledger {client}. {reason}"
-    return CheckFailed("other_verdict", "The portal's verdict is not the client's", detail.strip())
+    detail = f"The portal reports {verdict}, while the test client {client}. {reason}"
+    return CheckFailed("other_verdict", "The health status does not match what the client saw", detail.strip())
 
 
 def left_over(names: Sequence[str]) -> CheckFailed:
@@ -183,18 +191,22 @@ def left_over(names: Sequence[str]) -> CheckFailed:
 
 def no_alert(seconds: int, why: str) -> CheckFailed:
     """Return the failure of alert rules that miss a server that is down."""
-    detail = f"No rule began to hold within {seconds} seconds. {why}"
-    return CheckFailed("no_alert", "No alert rule noticed a server that was down", detail.strip())
+    detail = f"No rule became active within {seconds} seconds. {why}"
+    return CheckFailed("no_alert", "No alert rule detected a server that was down", detail.strip())
 
 
 def alert_stayed(names: Sequence[str]) -> CheckFailed:
     """Return the failure of alert rules that hold for a repaired service."""
-    return CheckFailed("alert_stayed", "An alert did not end", f"{', '.join(names)} held after the repair.")
+    return CheckFailed(
+        "alert_stayed", "An alert did not resolve", f"{', '.join(names)} stayed active after the repair."
+    )
 
 
 def not_seen_healthy(reason: str) -> OperationFailed:
     """Return the failure of a service that was installed, but that the watcher does not report as healthy."""
-    return OperationFailed(reason, code="verification.not_healthy", title="It is not seen healthy", whose="cluster")
+    return OperationFailed(
+        reason, code="verification.not_healthy", title="It is not reported as healthy", whose="cluster"
+    )
 
 
 def not_removed(left: Sequence[str]) -> OperationFailed:

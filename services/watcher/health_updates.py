@@ -185,7 +185,7 @@ def _observe(
 
 def _suspended(pods: list[str]) -> Health:
     rest = f" Still running: {', '.join(sorted(pods)[:3])}." if pods else ""
-    return Health(SUSPENDED, suspension.HEALTH_CODE, f"It is suspended; its data is kept.{rest}")
+    return Health(SUSPENDED, suspension.HEALTH_CODE, f"It is suspended; its data is retained.{rest}")
 
 
 def _health_without_workloads(is_applied: bool) -> Health:

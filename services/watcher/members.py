@@ -107,11 +107,11 @@ class MemberState:
                 self.question = Question(role.leader, self._count(role.leader), uids, after, self.leaders)
             found = self._follow_leader(role.leader, named, nodes, now)
         if found is None and len(serving) < needed:
-            reason = f"It does not take writes: they need {needed} of its {wanted} {role.title} pods."
+            reason = f"It does not accept writes: they need {needed} of its {wanted} {role.title} pods."
             found = Outage(NO_WRITES, reason, role.remedy, since)
         if found is None and self.stalled_until and now < self.stalled_until:
-            reason = f"It does not take writes for up to {role.pause_seconds} seconds after a node is lost or back."
-            found = Outage(NO_WRITES, reason, "Wait: the other servers take over by themselves.", since)
+            reason = f"It does not accept writes for up to {role.pause_seconds} seconds after a node is lost or back."
+            found = Outage(NO_WRITES, reason, "Wait: the other servers take over automatically.", since)
         if found and self.outage:
             found = Outage(found.code, found.reason, found.remedy, min(found.since, self.outage.since))
         if found and found.since < (self.outage.since if self.outage else now):

@@ -8,7 +8,7 @@ from anywhere.lib.errors import ConflictFault, ForbiddenFault, NotFoundFault, Us
 
 def not_found() -> NotFoundFault:
     """Return the error for a row that does not exist or belongs to others: both cases look the same."""
-    return NotFoundFault("There is nothing at this address, or it is not yours.")
+    return NotFoundFault("This resource does not exist, or you do not have access to it.")
 
 
 def role_too_low(needed: str, role: str) -> ForbiddenFault:
@@ -38,7 +38,7 @@ def beyond_limit(has_cluster: bool, namespace: str) -> TokenNotAllowed:
     """Return the error for a request that reaches beyond the token's cluster or namespace."""
     parts = [f"the namespace {namespace}" if namespace else "", "one cluster" if has_cluster else ""]
     place = " of ".join(filter(None, parts))
-    return TokenNotAllowed(f"This token is limited to services in {place}, and the request reaches beyond them.")
+    return TokenNotAllowed(f"This token is limited to services in {place}, and the request is outside that scope.")
 
 
 class BeyondEnvironment(ForbiddenFault):
@@ -51,8 +51,8 @@ class BeyondEnvironment(ForbiddenFault):
 def beyond_environment(namespace: str) -> BeyondEnvironment:
     """Return the error for a request that reaches beyond the member's environment."""
     return BeyondEnvironment(
-        f"You can work on the services in the namespace {namespace} of one cluster, and this reaches beyond them. "
-        "Ask an owner of the organization."
+        f"You can work on the services in the namespace {namespace} of one cluster, and this request is outside that"
+        " scope. Ask an owner of the organization."
     )
 
 
@@ -65,7 +65,7 @@ class LimitedOwner(ConflictFault):
 
 def limited_owner() -> LimitedOwner:
     """Return the error for limiting an owner, or for making an owner of a limited member."""
-    return LimitedOwner("An owner reaches the whole organization. Choose a lower role, or no environment.")
+    return LimitedOwner("An owner has access to the whole organization. Choose a lower role, or no environment.")
 
 
 def unknown_environment(name: str) -> InvalidRequest:
@@ -80,7 +80,7 @@ def administrators_only() -> ForbiddenFault:
 
 def reserved_address() -> UserFault:
     """Return the error for an address that no person can have."""
-    return UserFault.of_field("email", "No person has an address that ends in .invalid.")
+    return UserFault.of_field("email", "Addresses that end in .invalid are reserved.")
 
 
 def mail_password_needed() -> UserFault:
@@ -247,7 +247,7 @@ class InvitationNeedsSignIn(ConflictFault):
     """An invitation's link never opens an existing account."""
 
     code = "member.sign_in_needed"
-    title = "This address has an account"
+    title = "An account with this address already exists"
 
 
 def invitation_needs_sign_in(email: str) -> InvitationNeedsSignIn:
@@ -280,7 +280,7 @@ def person_disabled() -> PersonDisabled:
 
 
 class AddressUnconfirmed(ConflictFault):
-    """Only an organization vouches for the account's address."""
+    """Only an organization has verified the account's address."""
 
     code = "account.address_unconfirmed"
     title = "The address is not confirmed"
@@ -295,12 +295,12 @@ class TeamNameTaken(ConflictFault):
     """Another team of the organization has this name."""
 
     code = "team.name_taken"
-    title = "A team has this name already"
+    title = "A team with this name already exists"
 
 
 def team_name_taken() -> TeamNameTaken:
     """Return the error for a duplicate name."""
-    return TeamNameTaken.of_field("name", "A team has this name already. Choose another.")
+    return TeamNameTaken.of_field("name", "A team with this name already exists. Choose another.")
 
 
 class TooManyTeams(ConflictFault):
@@ -355,24 +355,24 @@ class AlreadyMember(ConflictFault):
     """The person is in the organization already."""
 
     code = "member.exists"
-    title = "This person is a member already"
+    title = "This person is already a member"
 
 
 def already_member() -> AlreadyMember:
     """Return the error for inviting an existing member."""
-    return AlreadyMember.of_field("email", "This person is a member already. Change the role instead.")
+    return AlreadyMember.of_field("email", "This person is already a member. Change the role instead.")
 
 
 class AlreadyInvited(ConflictFault):
     """The person has an invitation that they have not answered yet."""
 
     code = "member.invited"
-    title = "This person is invited already"
+    title = "This person is already invited"
 
 
 def already_invited() -> AlreadyInvited:
     """Return the error for a duplicate invitation."""
-    return AlreadyInvited.of_field("email", "This person is invited already. Renew the link to send it again.")
+    return AlreadyInvited.of_field("email", "This person is already invited. Renew the link to send it again.")
 
 
 class TooManyInvitations(ConflictFault):
@@ -384,7 +384,7 @@ class TooManyInvitations(ConflictFault):
 
 def too_many_invitations(most: int) -> TooManyInvitations:
     """Return the error for exceeding the limit of pending invitations."""
-    return TooManyInvitations(f"An organization has at most {most} pending invitations. Withdraw some first.")
+    return TooManyInvitations(f"An organization has at most {most} pending invitations. Revoke some first.")
 
 
 class UnknownPerson(UserFault):
@@ -408,4 +408,6 @@ class SignUpLimitReached(ConflictFault):
 
 def sign_up_limit_reached(most: int, what: str) -> SignUpLimitReached:
     """Return the error that names the limit."""
-    return SignUpLimitReached(f"The limit on {what} is {most}. Ask an administrator of the portal to lift your limits.")
+    return SignUpLimitReached(
+        f"The limit on {what} is {most}. Ask an administrator of the portal to remove your limits."
+    )

@@ -38,7 +38,7 @@ def _contents(organization: Organization) -> dict[str, QuerySet[Any]]:
     priced = recent_usage.filter(package__prices__isnull=False).exclude(package__provider__organization=organization)
     return {
         "services": organization.services.exclude(state="uninstalled"),
-        "kept volumes": organization.volumes.exclude(cluster__state="removed"),
+        "retained volumes": organization.volumes.exclude(cluster__state="removed"),
         "clusters": organization.clusters.exclude(state="removed"),
         "running operations": organization.operations.filter(finished_at=None),
         "repositories": organization.repositories.all(),

@@ -23,7 +23,7 @@ Somebody asked to reset the password of {email} on Anywhere.
 Choose a new password:
 {link}
 
-The link works once, for {hours} hours. If you did not ask for it, ignore this mail: your password stays.
+The link works once, for {hours} hours. If you did not ask for it, ignore this mail: your password is unchanged.
 """
 UNCONFIRMED_TEXT = """
 This address was never confirmed, so somebody else may have created the account. If it has a second factor or single

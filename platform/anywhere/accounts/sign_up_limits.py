@@ -59,7 +59,7 @@ ROWS = {
     "signon.IdentityProvider": (RowLimit("identity providers", 0),),
 }
 INVITATIONS = UseLimit("invitations", "invitations a day", 10)
-MAILS = UseLimit("mails", "mails of notification channels a day", 100)
+MAILS = UseLimit("mails", "notification emails a day", 100)
 UPLOADS = UseLimit("uploads", "MiB of charts and uploaded source in 30 days", 500, days=30)
 LIMITS: tuple[RowLimit | UseLimit, ...] = (
     ORGANIZATIONS,

@@ -140,7 +140,7 @@ def _set_up(row: Channel, given: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def delete_channel(row: Channel, user: User) -> None:
-    """Delete the channel and its pending notices."""
+    """Delete the channel and its pending notifications."""
     with transaction.atomic():
         write_audit(row.organization, user, "channel.delete", row, {"kind": row.kind})
         row.delete()

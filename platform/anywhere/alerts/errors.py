@@ -15,12 +15,12 @@ class ChannelNameTaken(ConflictFault):
     """Another channel of the organization has this name."""
 
     code = "channel.name_taken"
-    title = "There is a channel with this name"
+    title = "A channel with this name already exists"
 
 
 def channel_name_taken(name: str) -> ChannelNameTaken:
     """Return the error for a channel name that is already taken."""
-    return ChannelNameTaken(f"There is a channel {name} already.", fields={"name": ["This name is taken."]})
+    return ChannelNameTaken(f"The channel {name} already exists.", fields={"name": ["This name is taken."]})
 
 
 class TooManyChannels(ConflictFault):
@@ -70,7 +70,7 @@ class NotDelivered(UserFault):
     """A message did not reach its receiver; `retryable` says whether a later attempt may succeed."""
 
     code = "channel.not_delivered"
-    title = "The message was not delivered"
+    title = "The notification was not delivered"
 
     def __init__(self, detail: str, *, retryable: bool = False) -> None:
         super().__init__(detail)

@@ -16,7 +16,7 @@ from anywhere.operations.task_queues import NOTICES
 CHANNEL_AFTER = timedelta(days=1)
 EVALUATED_WITHIN = timedelta(minutes=2)
 PROCESSES = {
-    "worker": ("No worker is running", "Installs and changes wait, and messages are sent by the watcher alone."),
+    "worker": ("No worker is running", "Installs and changes wait, and only the watcher sends notifications."),
     "watcher": ("The watcher is not running", "Service health is not monitored, so failures are not reported."),
     "beat": ("The scheduler (beat) is not running", "Lost operations are not detected, and tokens are not renewed."),
 }
@@ -103,9 +103,9 @@ def channels(known: Known, now: datetime) -> Iterator[Observation]:
             f"channel:{row.pk}",
             since=row.failing_since,
             code="portal.channel_fails",
-            title=f"Messages to {row.name} are not delivered",
+            title=f"Notifications to {row.name} are not delivered",
             detail=row.last_error,
-            next="Correct the channel and send a test.",
+            next="Fix the channel's settings and send a test.",
         )
     for organization, key in known:
         if key.startswith("channel:") and (organization, key) not in keys:

@@ -17,7 +17,7 @@ class KubeconfigRefused(UserFault):
     """The portal does not accept the kubeconfig; the code says which rule it breaks."""
 
     code = "kubeconfig.invalid"
-    title = "This kubeconfig is refused"
+    title = "This kubeconfig is not accepted"
 
 
 def insecure_tls_not_allowed() -> KubeconfigRefused:
@@ -41,7 +41,7 @@ class UnsafeYaml(KubeconfigRefused):
     """The YAML is too large or too deeply nested once its aliases are expanded."""
 
     code = "yaml.unsafe"
-    title = "This YAML is refused"
+    title = "This YAML is not accepted"
 
 
 class ClusterNameTaken(ConflictFault):
@@ -67,7 +67,7 @@ class AlreadyRegistered(ConflictFault):
     """The organization has this cluster already."""
 
     code = "cluster.already_registered"
-    title = "This cluster is connected already"
+    title = "This cluster is already connected"
 
 
 def already_registered(server: str, name: str, cluster_id: str) -> AlreadyRegistered:
@@ -152,8 +152,8 @@ class ClusterHasGuests(ConflictFault):
 def cluster_has_guests(name: str) -> ClusterHasGuests:
     """Return the error for removing a cluster with shares."""
     return ClusterHasGuests(
-        "End its shares first, under Settings → Quotas. If it is unreachable for good, "
-        f"`anywhere clusters remove {name} --forget` removes it for its guests too."
+        "End its shares first, under Settings → Quotas. If it is permanently unreachable, `anywhere clusters remove"
+        f" {name} --forget` removes it for its guests too."
     )
 
 
@@ -270,9 +270,7 @@ class OtherCluster(ConflictFault):
 
 def joined_other_cluster(name: str) -> OtherCluster:
     """Return the error for a renewal command that was run against a different cluster."""
-    return OtherCluster(
-        f"this is another cluster than {name}. Choose the context of {name}, then run the command again."
-    )
+    return OtherCluster(f"this cluster is not {name}. Choose the context of {name}, then run the command again.")
 
 
 def joined_by_two() -> OtherCluster:
@@ -282,4 +280,4 @@ def joined_by_two() -> OtherCluster:
 
 def known_cluster(name: str, cluster_id: str) -> AlreadyRegistered:
     """Return the error for a cluster that, by its identity, already has a working registration."""
-    return AlreadyRegistered(f"this cluster is connected already, as {name}.", cluster=cluster_id)
+    return AlreadyRegistered(f"this cluster is already connected, as {name}.", cluster=cluster_id)

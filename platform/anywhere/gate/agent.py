@@ -71,7 +71,7 @@ async def frames(reader: asyncio.StreamReader) -> AsyncIterator[tuple[int, bytes
         if kind in (BINARY, CONTINUATION):
             parts += data
             if len(parts) > tunnel.LARGEST_MESSAGE:
-                raise Refused("the gate sends something else")
+                raise Refused("the gateway sent an unexpected message")
             if is_last:
                 yield BINARY, parts
                 parts = b""
@@ -85,7 +85,7 @@ async def _frame(reader: asyncio.StreamReader) -> tuple[bool, int, bytes]:
     if size >= 126:
         size = int.from_bytes(await reader.readexactly(2 if size == 126 else 8), "big")
     if size > tunnel.LARGEST_MESSAGE:
-        raise Refused("the gate sends something else")
+        raise Refused("the gateway sent an unexpected message")
     return bool(first & 0x80), first & 0x0F, await reader.readexactly(size)
 
 
@@ -114,7 +114,7 @@ async def dial(url: str, settings: Mapping[str, str]) -> tuple[asyncio.StreamRea
         ]
         status, reason = await _ask(reader, writer, [f"GET {to.path} HTTP/1.1", f"Host: {to.netloc}", *upgrade])
         if status != 101:
-            raise Refused(f"the gate answers {status} {reason}")
+            raise Refused(f"the gateway answers {status} {reason}")
     except BaseException:
         writer.close()
         raise
@@ -198,7 +198,7 @@ class Agent:
                 if kind == PING:
                     await send(data, PONG)
                 elif kind == CLOSE:
-                    raise Refused(data[2:].decode("utf-8", "replace") or "the gate closed the connection")
+                    raise Refused(data[2:].decode("utf-8", "replace") or "the gateway closed the connection")
                 elif kind == BINARY:
                     current.receive(data)
                     if data[0] == tunnel.HELLO:

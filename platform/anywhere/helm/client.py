@@ -236,7 +236,7 @@ class HelmClient:
     ) -> Object:
         check_names(request.release, request.namespace)
         if request.description and not _DESCRIPTION.match(request.description):
-            raise InvalidName("The release's description holds characters that are not allowed.")
+            raise InvalidName("The release's description contains characters that are not allowed.")
         # Helm times out each hook itself; several hooks may run in sequence, up to the operation's deadline.
         seconds = request.timeout_seconds + SPARE_SECONDS if request.no_hooks else UNTIL_STOPPED
         command = self._command(online=True, seconds=seconds, secrets=request.secrets)

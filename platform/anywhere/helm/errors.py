@@ -51,7 +51,7 @@ class ReleaseBusy(GatewayError):
 
     code = "release.busy"
     http_status = 409
-    title = "Another operation on this release has not ended"
+    title = "Another operation on this release is in progress"
 
 
 class HelmFailed(GatewayError):

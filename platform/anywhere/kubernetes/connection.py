@@ -178,7 +178,9 @@ def _connect_via(endpoint: CheckedEndpoint) -> socket.socket:
 
 def gate_unreachable() -> Unreachable:
     """Return the error for a gate process that does not respond."""
-    return Unreachable("The portal's gate process, which connects to the cluster's agent, does not answer.")
+    return Unreachable(
+        "The portal's gateway (the process `gate`), which connects to the cluster's agent, does not answer."
+    )
 
 
 def _secure(raw: socket.socket, context: ssl.SSLContext, server_name: str) -> CallSocket:

@@ -35,7 +35,7 @@ class Discovery:
         found = group.get((api_version, kind))
         if found is None:
             self._groups.pop(api_version, None)  # it may be defined in a moment
-            raise NotFound(f"The cluster does not know {kind} of {api_version}.", code="cluster.unknown_kind")
+            raise NotFound(f"The cluster does not serve {kind} of {api_version}.", code="cluster.unknown_kind")
         return found
 
     def _one_group(self, api_version: str) -> Table:
@@ -43,7 +43,7 @@ class Discovery:
         try:
             return _read_legacy(api_version, self.fetch(root, "application/json"))
         except NotFound as exc:
-            raise NotFound(f"The cluster does not know {api_version}.", code="cluster.unknown_kind") from exc
+            raise NotFound(f"The cluster does not serve {api_version}.", code="cluster.unknown_kind") from exc
 
     def api_versions(self) -> list[str]:
         """Return "group/version" and "group/version/Kind" of everything the cluster knows, sorted.

@@ -122,7 +122,7 @@ class Invalid(GatewayError):
 
     code = "cluster.invalid"
     http_status = 422
-    title = "The cluster refuses this object"
+    title = "The cluster rejected this object"
     whose = "yours"
 
 
@@ -131,7 +131,7 @@ class QuotaExceeded(Invalid):
 
     code = "cluster.quota_exceeded"
     whose = "cluster"
-    title = "The namespace's quota is used up"
+    title = "The namespace's quota is exceeded"
 
 
 class BadResponse(GatewayError):

@@ -180,7 +180,7 @@ def parse_server(url: str) -> ServerAddress:
     if len(url) > 500:
         raise _malformed("The server's URL is longer than 500 characters.")
     if _BAD.search(url):
-        raise _malformed("The server's URL holds a space, a percent sign or a control character.")
+        raise _malformed("The server's URL contains a space, a percent sign or a control character.")
     try:
         parts = urlsplit(url)
         port, host = parts.port, parts.hostname
@@ -190,11 +190,11 @@ def parse_server(url: str) -> ServerAddress:
         raise AddressRefused("The server's URL must start with https://.", code="address.not_https")
     if "@" in parts.netloc:
         raise AddressRefused(
-            "The server's URL holds a user name or password. Use a token or a client certificate instead.",
+            "The server's URL contains a user name or password. Use a token or a client certificate instead.",
             code="address.credentials_in_url",
         )
     if parts.query or parts.fragment or "?" in url or "#" in url:
-        raise _malformed("The server's URL holds a query or a fragment.")
+        raise _malformed("The server's URL contains a query or a fragment.")
     if not host:
         raise _malformed("The server's URL has no host.")
     path = parts.path.rstrip("/")

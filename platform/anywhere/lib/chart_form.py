@@ -13,7 +13,8 @@ import json
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-GROUPS = ("Basics", "Size", "Storage", "Security", "Network", "Monitoring", "Advanced", "Go-live rules")
+GROUPS = ("Basics", "Size", "Storage", "Security", "Network", "Monitoring", "Advanced", "Promotion rules")
+FORMER_GROUPS = {"Go-live rules": "Promotion rules"}  # providers' charts may still use these names
 OPEN = object()
 
 
@@ -98,7 +99,7 @@ def _merged(base: Mapping[str, Any], top: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _form(form: Mapping[str, Any], count: dict[str, int]) -> dict[str, Any]:
-    group = form["group"]
+    group = FORMER_GROUPS.get(form["group"], form["group"])
     if group not in count:
         raise ValueError(f"there is no group {group!r}")
     count[group] += 1

@@ -120,7 +120,7 @@ def parse(url: str) -> Destination:
     if parts.scheme not in ("http", "https") or not host:
         raise malformed
     if "@" in parts.netloc:
-        raise AddressRefused("The address holds a user name or a password.", code="address.credentials_in_url")
+        raise AddressRefused("The address contains a user name or a password.", code="address.credentials_in_url")
     is_tls = parts.scheme == "https"
     usual = TLS_PORT if is_tls else PLAIN_PORT
     port = usual if port is None else port

@@ -74,7 +74,7 @@ def name_taken() -> ServiceAccountConflict:
 
 def job_exists() -> ServiceAccountConflict:
     """Return the error for a job that is trusted already."""
-    return ServiceAccountConflict("This job is trusted already. Remove it first to give it other scopes.")
+    return ServiceAccountConflict("This job is already trusted. Remove it first to give it other scopes.")
 
 
 def too_many(things: str, limit: int) -> ServiceAccountConflict:

@@ -59,7 +59,7 @@ def deadline_passed(minutes: float) -> OperationFailed:
     return OperationFailed(
         f"It was not finished within {minutes:.0f} minutes.",
         code="operation.deadline_passed",
-        title="This took too long",
+        title="The operation timed out",
         whose="cluster",
         next=[retry],
     )
@@ -67,7 +67,7 @@ def deadline_passed(minutes: float) -> OperationFailed:
 
 def cluster_failure(code: str, title: str, detail: str, whose: str) -> OperationFailed:
     """Return a failure caused by a cluster or Helm; it suggests a retry unless `whose` is "yours"."""
-    retry = {"action": "retry", "title": "Retry", "detail": "Correct the cause, then retry."}
+    retry = {"action": "retry", "title": "Retry", "detail": "Fix the cause, then retry."}
     return OperationFailed(detail, code=code, title=title, whose=whose, next=[] if whose == "yours" else [retry])
 
 
@@ -132,9 +132,15 @@ class OperationInProgress(ConflictFault):
     title = "Another operation is in progress"
 
 
+def kind_in_words(kind: str) -> str:
+    """Return the kind of an operation as messages name it."""
+    return "test restore" if kind == "drill" else kind.replace("_", " ")
+
+
 def operation_in_progress(kind: str, operation_id: UUID) -> OperationInProgress:
     """Return the error with the operation that is active."""
-    return OperationInProgress(f"“{kind}” is in progress. Wait for it or cancel it.", operation=str(operation_id))
+    detail = f"“{kind_in_words(kind)}” is in progress. Wait for it or cancel it."
+    return OperationInProgress(detail, operation=str(operation_id))
 
 
 class NotCancellable(ConflictFault):

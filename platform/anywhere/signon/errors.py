@@ -156,4 +156,4 @@ def too_many_sign_ups(wait: int) -> RateLimited:
 
 def sign_up_link_not_valid() -> LinkNotValid:
     """Return the error for a sign-up link."""
-    return LinkNotValid("It is incomplete, was used or withdrawn, or has expired. Sign in, or ask for a new link.")
+    return LinkNotValid("It is incomplete, was used or revoked, or has expired. Sign in, or ask for a new link.")

@@ -79,7 +79,7 @@ def add(request: HttpRequest, user: User, kind: str, code: str, passkey: dict[st
 
 def _add_totp(request: HttpRequest, user: User, code: str) -> None:
     if factors_of(user).filter(type=Authenticator.Type.TOTP).exists():
-        raise errors.FactorConflict("The account has an authenticator app already. Remove it first.")
+        raise errors.FactorConflict("The account already has an authenticator app. Remove it first.")
     if not (secret := stash.get(request, "totp")):
         raise errors.FactorConflict("This setup has expired. Start it again.")
     app = totp.TOTP.activate(user, secret)

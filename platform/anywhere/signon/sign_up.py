@@ -42,7 +42,7 @@ Create your account and your organization:
 The link works once, until {until:%d %B %Y, %H:%M} UTC. Do not pass it on. If you did not expect this mail, ignore it.
 """
 HAS_ACCOUNT_TEXT = """\
-Somebody asked to sign up to Anywhere with this address, which has an account already.
+Somebody asked to sign up to Anywhere with this address, which already has an account.
 
 Sign in:
 {portal}/sign-in?{query}
@@ -149,7 +149,7 @@ def mail_link(link_id: str) -> None:
     if User.objects.filter(email=link.email).exists():
         query = urlencode({"next": link.next})
         text = HAS_ACCOUNT_TEXT.format(portal=settings.PUBLIC_URL.rstrip("/"), query=query)
-        mail.send_text(link.email, "You have an Anywhere account already", text)
+        mail.send_text(link.email, "You already have an Anywhere account", text)
         return
     secret = secrets.token_urlsafe(32)
     rows.update(mailed_digest=digest(secret))

@@ -109,14 +109,8 @@ class ReverseProxy:
             response = await self._ask(scope, body)
         except (aiohttp.ClientError, TimeoutError, OSError) as error:
             logger.warning("proxy.web_unavailable", extra={"error": type(error).__name__, "path": scope["path"]})
-            await _problem(
-                send,
-                502,
-                "portal.web_unavailable",
-                "Anywhere does not answer right now",
-                "The web process is not running. It is restarted automatically; retry in a few seconds.",
-                [(b"retry-after", b"2")],
-            )
+            title, detail = _unavailable(error)
+            await _problem(send, 502, "portal.web_unavailable", title, detail, [(b"retry-after", b"2")])
             return
         try:
             await send(
@@ -169,6 +163,20 @@ class ReverseProxy:
                     await self._session.close()
                 await send({"type": "lifespan.shutdown.complete"})
                 return
+
+
+def _unavailable(error: Exception) -> tuple[str, str]:
+    """Return the title and the detail for a web process that gave no response."""
+    if isinstance(error, aiohttp.SocketTimeoutError):
+        return (
+            "The request timed out",
+            f"The portal did not respond within {ANSWER_WITHIN:.0f} seconds. "
+            "The request may still complete: check Activity before you retry.",
+        )
+    return (
+        "Anywhere is temporarily unavailable",
+        "The web process is not running. It is restarted automatically; retry in a few seconds.",
+    )
 
 
 async def _refuse_socket(scope: Scope, receive: Receive, send: Send) -> None:

@@ -26,7 +26,7 @@ def request_adopt(cluster: Cluster, user: User, name: str, namespace: str, *, ta
         kind="adopt",
         organization=cluster.organization,
         requested_by=user,
-        summary=f"Take {name} over from another portal" if take_over else f"Adopt {name}",
+        summary=f"Adopt {name} from another portal" if take_over else f"Adopt {name}",
         subject=("none", cluster.pk, name),
         is_first=True,
         input={

@@ -74,7 +74,7 @@ def save_service(record: Record, cluster: Cluster, user: User | None) -> Service
         if used:
             revision = Revision(
                 service=service, number=number, version=used, plan=state["plan"], values=_values(state, used),
-                status="superseded", kind="recover", summary="Made by the lost portal", created_at=state["at"],
+                status="superseded", kind="recover", summary="Created by the lost portal", created_at=state["at"],
             )  # fmt: skip
             revision.secrets = state["secrets"]
             revision.save(force_insert=True)

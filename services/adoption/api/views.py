@@ -33,7 +33,7 @@ class FoundReleaseOut(Out):
     health = serializers.CharField()
     reason = serializers.CharField(allow_blank=True)
     note = serializers.CharField(allow_blank=True, help_text="Who else manages it, or why it cannot be adopted.")
-    of_other_portal = serializers.BooleanField(required=False, help_text="It has to be taken over.")
+    of_other_portal = serializers.BooleanField(required=False, help_text="Adopting it requires `take_over`.")
 
 
 class FoundReleasesOut(Out):
@@ -48,7 +48,7 @@ class AdoptIn(In):
     name = serializers.RegexField(r"^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$", max_length=53)
     namespace = serializers.RegexField(LABEL, max_length=63)
     take_over = serializers.BooleanField(
-        default=False, help_text="Take it from another portal, which then leaves it alone."
+        default=False, help_text="Adopt it from another portal, which then stops managing it."
     )
 
 

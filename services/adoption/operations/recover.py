@@ -93,9 +93,9 @@ def _save(run: Run, cluster: Cluster, given: Mapping[str, str], contents: Sequen
             if service := recovering.save_service(record, cluster, user):
                 recovered[str(service.pk)] = service.name
         except AppError as error:
-            left.append(f"{name} is left out: {error.detail}")
+            left.append(f"{name} is skipped: {error.detail}")
         except MALFORMED:
-            left.append(f"{name} is left out: its record is damaged.")
+            left.append(f"{name} is skipped: its record is damaged.")
     run.save_checkpoint(recovered=recovered, left=left)
 
 

@@ -6,7 +6,7 @@ from anywhere.kubernetes.health import images
 
 REMEDIES = {
     "capacity": "Free resources on the cluster, add a node, or choose a smaller plan.",
-    "container": "Read the service's logs: the last lines before the container stopped tell why.",
+    "container": "Read the service's logs: the last lines before the container stopped show why.",
     "container.out_of_memory": "Choose a larger plan, or raise the memory limit in the values.",
     "image": "Check that the registry answers and the image exists, then retry.",
     "image.rate_limited": images.WHY["image.rate_limited"],
@@ -19,7 +19,7 @@ REMEDIES = {
     "storage": "Check the service's volumes and the cluster's storage classes.",
     "workload.scaled_down": "Scale it back up, or set that size in the portal if it is intended.",
 }
-OTHER = "Open the service: its logs and events tell more."
+OTHER = "Open the service and check its logs and events."
 EXPAND = "Expand the volume by raising its size in the values, or delete data."
 
 

@@ -20,7 +20,7 @@ DURING_OPERATION = timedelta(minutes=5)  # an outage is told after so long, even
 SHOWN = timedelta(minutes=10)  # a failover's alert stays open so long
 PLANNED = timedelta(minutes=1)  # a takeover so soon after an operation belongs to it
 MOVES_NO_LEADER = (*READ_ONLY_KINDS, "back_up", "drill", "probe", "test")  # kinds of operations
-AFTER_FAILOVER = "Find out why the former leader failed: the service's timeline and its log tell."
+AFTER_FAILOVER = "Check the service's timeline and logs to find out why the former leader failed."
 ABOUT = ("id", "name", "namespace", "organization_id", "cluster_id", "cluster__name", "package__name", "labels")
 STATE = ("reason", "health_code", "health_since", "operation__state", "objects_seen__outage__remedy")
 
@@ -39,7 +39,7 @@ def outages(known: Known, now: datetime) -> Iterator[Observation]:
                 severity="critical",
                 source="health",
                 code=row["health_code"],
-                title=f"{row['name']} does not take writes",
+                title=f"{row['name']} does not accept writes",
                 detail=row["reason"],
                 next=row["objects_seen__outage__remedy"] or remedies.remedy(row["health_code"]),
                 cluster=Subject(row["cluster_id"], row["cluster__name"]),
@@ -80,7 +80,7 @@ def failovers(known: Known, now: datetime) -> Iterator[Observation]:
             source="health",
             code="role.failover",
             title=found["message"],
-            detail=f"{row['name']} failed over, as seen at {found['at']:%H:%M:%S} UTC. Clients had to connect again.",
+            detail=f"{row['name']} failed over, as seen at {found['at']:%H:%M:%S} UTC. Clients had to reconnect.",
             next=AFTER_FAILOVER,
             cluster=Subject(row["cluster_id"], row["cluster__name"]),
             service=Subject(row["id"], row["name"]),

@@ -16,7 +16,7 @@ from services.metrics.selectors.monitoring import endpoint_of, neighbours
 
 STALE = timedelta(minutes=3)
 NO_STATE_METRICS = "This rule reads metrics of kube-state-metrics, which the package monitoring does not collect."
-NO_RULES = "The package brings no alert rules. You are still notified when the service fails."
+NO_RULES = "The package has no alert rules. You are still notified when the service fails."
 SIMULATED = "This is a practice cluster: its metrics are simulated, so no alert rule is evaluated."
 NOT_INSTALLED = "This cluster has no monitoring, so the alert rules of the package are not evaluated."
 WAITING = "The rules are evaluated for the first time within a minute."

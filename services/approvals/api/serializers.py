@@ -13,13 +13,13 @@ from services.approvals.models import ApprovalState, HeldRequest
 
 
 class ApprovalRuleIn(In):
-    """Whether installing, changing, deleting and revealing on a cluster need a second person."""
+    """Whether installing, changing, deleting and revealing credentials on a cluster require approval."""
 
     is_required = serializers.BooleanField()
 
 
 class ApprovalDecisionIn(In):
-    """What the requester and the audit trail are told."""
+    """The comment for the requester and the audit trail."""
 
     comment = serializers.CharField(max_length=300, required=False, allow_blank=True)
 
@@ -36,7 +36,7 @@ class PlannedStepOut(Out):
 
 
 class HeldRequestOut(Out):
-    """A request that needs a second person. Its plan never changes."""
+    """A request that requires approval. Its plan never changes."""
 
     id = serializers.UUIDField()
     name = serializers.CharField()
@@ -45,10 +45,12 @@ class HeldRequestOut(Out):
     service = serializers.UUIDField(source="service_id", allow_null=True, help_text="Set for access to credentials.")
     requested_by = serializers.CharField()
     created_at = serializers.DateTimeField()
-    expires_at = serializers.DateTimeField(help_text="When the wait ends, or the approved access to credentials.")
+    expires_at = serializers.DateTimeField(help_text="When the request expires, or the approved access to credentials.")
     decided_by = serializers.CharField(allow_null=True)
     comment = serializers.CharField(allow_blank=True)
-    operation = serializers.UUIDField(source="operation_id", allow_null=True, help_text="The first that it started.")
+    operation = serializers.UUIDField(
+        source="operation_id", allow_null=True, help_text="The first operation that it started."
+    )
 
     @extend_schema_field(PlannedStepOut(many=True))
     def get_plan(self, held: HeldRequest) -> Any:

@@ -53,7 +53,7 @@ class ApproveHeldRequest(ApiView):
 
     @extend_schema(operation_id="approvals_approve", request=ApprovalDecisionIn, responses=HeldRequestOut)
     def post(self, request: ApiRequest, org: str, id: UUID) -> Response:
-        """Carry out somebody else's request in their name, if it still does what its plan says."""
+        """Approve and run somebody else's request in their name, if it still does what its plan says."""
         held = access.get_request(request.user, org, id, to_decide=True)
         return self.show(HeldRequestOut, actions.approve(held, request.user, **self.read(ApprovalDecisionIn)))
 

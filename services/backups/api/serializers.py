@@ -59,7 +59,10 @@ class BackupScheduleIn(In):
 
     enabled = serializers.BooleanField()
     schedule = serializers.RegexField(
-        r"^[!-~][ -~]*$", max_length=100, required=False, help_text="Cron, in UTC. By default it stays, or is nightly."
+        r"^[!-~][ -~]*$",
+        max_length=100,
+        required=False,
+        help_text="Cron, in UTC. Defaults to the current schedule, or to nightly.",
     )
 
 
@@ -86,7 +89,10 @@ class PlanRestoreIn(In):
 
     cluster = serializers.UUIDField(required=False)
     namespace = serializers.RegexField(NAME, max_length=63, required=False)
-    at = serializers.DateTimeField(required=False, help_text="The newest backup up to it; of an archive, this moment.")
+    at = serializers.DateTimeField(
+        required=False,
+        help_text="Restore the newest backup up to this time; with a WAL archive, exactly this point in time.",
+    )
     values = ValuesField(required=False, help_text="A merge patch over the values that it inherits.")
 
 
@@ -119,12 +125,12 @@ class VolumeBackupStatusOut(Out):
     last_at = serializers.DateTimeField(allow_null=True)
     note = serializers.CharField(required=False, allow_blank=True, help_text="What its backups leave out.")
     is_continuous = serializers.BooleanField(
-        required=False, help_text="Any moment can be restored. Turning backups on or off restarts the servers."
+        required=False, help_text="Point-in-time recovery is supported. Turning backups on or off restarts the servers."
     )
 
 
 class VolumeBackupOut(Out):
-    """The backup of one volume. After a drill, `counted` or `problem` says how that ended."""
+    """The backup of one volume. After a test restore, `counted` or `problem` says how that ended."""
 
     snapshot = serializers.CharField(help_text="Its ID in restic, or in the archive.")
     volume = serializers.CharField(source="repository.volume", help_text="Or Export, the output of hooks, or Archive.")
@@ -136,23 +142,25 @@ class VolumeBackupOut(Out):
     counted = serializers.CharField(allow_blank=True)
     problem = serializers.CharField(allow_blank=True)
     is_verified = serializers.BooleanField(
-        required=False, help_text="A server started on it and answered. Else a drill has only read it."
+        required=False, help_text="A server started on it and answered. Otherwise the test restore has only read it."
     )
     warnings = serializers.ListField(child=serializers.CharField(), required=False, help_text="What its export lacks.")
     holds = serializers.DictField(
-        child=serializers.IntegerField(), required=False, help_text="The least that a drill has to count, by unit."
+        child=serializers.IntegerField(),
+        required=False,
+        help_text="The minimum that a test restore has to count, by unit.",
     )
 
 
 class RestoreWindowOut(Out):
-    """A span of time to any moment of which an archive can be restored. The last one ends at its latest check."""
+    """A time range in which point-in-time recovery is possible. The last one ends at its latest check."""
 
     start = serializers.DateTimeField()
     end = serializers.DateTimeField()
 
 
 class VolumeBackupsOut(Out):
-    """The newest 200 backups as the storage last listed them, and the latest backup or drill that was requested."""
+    """The newest 200 backups as the storage last listed them, and the latest backup or test restore requested."""
 
     status = VolumeBackupStatusOut()
     results = VolumeBackupOut(many=True)

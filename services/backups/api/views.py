@@ -111,7 +111,7 @@ class ServiceVolumeBackups(ApiView):
 
     @extend_schema(operation_id="backups_list", responses=VolumeBackupsOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the backups with the results of their drills, also of an uninstalled service."""
+        """Return the backups with the results of their test restores, also of an uninstalled service."""
         return self.show(VolumeBackupsOut, selectors.volume_backups(get_service(request.user, id), timezone.now()))
 
     @extend_schema(operation_id="backups_create", request=EmptyIn, responses={202: OperationOut})
@@ -169,7 +169,7 @@ class Drill(ApiView):
 
     @extend_schema(operation_id="backups_drill", request=EmptyIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the operation that restores the newest backup into a scratch service, counts and deletes."""
+        """Return the operation that restores the newest backup into a temporary service, counts, and deletes it."""
         service = get_service(request.user, id, to="operate")
         self.read(EmptyIn)
         return self.accepted(OperationOut(actions.request_drill(service, request.user)).data)
@@ -209,7 +209,11 @@ class DownloadData(DownloadView):
 
     @extend_schema(
         operation_id="backups_download",
-        parameters=[OpenApiParameter("check", bool, description="Only tell whether it may be downloaded, by 204.")],
+        parameters=[
+            OpenApiParameter(
+                "check", bool, description="Only check whether it may be downloaded; the response is then 204."
+            )
+        ],
         responses={(200, "application/octet-stream"): OpenApiTypes.BINARY, 204: None},
     )
     def get(self, request: ApiRequest, id: UUID) -> StreamingHttpResponse | Response:

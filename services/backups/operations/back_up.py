@@ -37,7 +37,7 @@ def back_up(run: Run) -> None:
             if run.operation.parent and run.operation.parent.kind == "uninstall" and not has_archive:
                 _check_complete(manifest, repositories)
         with run.step("copy"):
-            run.left_behind = "The jobs that had started run to their end."
+            run.left_behind = "The jobs that had started run to completion."
             started, problems = {}, {}
             for repository, pod in repositories.items():
                 if jobs.is_exclusive(repository.mount):

@@ -83,7 +83,7 @@ def back_up_first(
         except OperationInProgress as busy:
             backup = Operation.objects.get(pk=busy.extra["operation"])
             run.set_step_operation(step, backup.pk)
-            run.detail(step, f"Waiting for the end of “{backup.summary}”")
+            run.detail(step, f"Waiting for “{backup.summary}” to finish")
             raise WaitFor(backup.pk) from None
         except OperationFailed:
             raise

@@ -57,8 +57,8 @@ def drill(run: Run) -> None:
 
 def _in_scratch_service(run: Run, service: Service) -> None:
     """Save the counts in the checkpoint; none if the scratch service cannot be installed here."""
-    run.insert_steps([(RESTORE, "Restore into a scratch service")], before=COUNT)
-    run.left_behind = "The scratch service is deleted in the background."
+    run.insert_steps([(RESTORE, "Restore into a temporary service")], before=COUNT)
+    run.left_behind = "The temporary service is deleted in the background."
     if "backups" not in run.checkpoint:
         run.save_checkpoint(backups=[str(one.pk) for one in selectors.newest_of_each_volume(service, timezone.now())])
     backups = VolumeBackup.objects.filter(pk__in=run.checkpoint["backups"])
@@ -123,7 +123,7 @@ def _counted(outcome: job_runs.JobOutcome, unit: str, backups: Iterable[VolumeBa
 
 def _delete(run: Run) -> None:
     """Delete the scratch services. If that fails, the result of the drill still holds, and the sweep tries again."""
-    run.insert_steps([(DELETE, "Delete the scratch service")], before="" if run.checkpoint["counted"] else COUNT)
+    run.insert_steps([(DELETE, "Delete the temporary service")], before="" if run.checkpoint["counted"] else COUNT)
     installs = Operation.objects.filter(parent=run.operation, kind="install").order_by("-created_at")
     with run.step(DELETE):
         try:
@@ -139,7 +139,7 @@ def _read(run: Run) -> dict[str, str]:
     """Read each backup onto a temporary volume, one after the other, and return the counts."""
     counts, problems = {}, dict[str, str]()
     with opened_release(run) as (service, gateways, manifest), run.step(COUNT):
-        run.left_behind = "The job that had started runs to its end."
+        run.left_behind = "The job that had started runs to completion."
         for backup in selectors.newest_of_each_volume(service):
             repository = backup.repository
             reader = METHODS[repository.method].reader(selectors.as_applied(service), backup, manifest)

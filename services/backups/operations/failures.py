@@ -22,7 +22,7 @@ def _each(problems: Mapping[str, str]) -> str:
 def storage_refused(cluster: str, problem: str) -> OperationFailed:
     """Return the failure of a bucket's trial, in the server's words."""
     again = {
-        "action": "set_backup_storage", "title": "Correct it, and set it again",
+        "action": "set_backup_storage", "title": "Fix the settings and save them again",
         "detail": "If only other clusters reach the bucket, try it from one of those (--cluster).",
     }  # fmt: skip
     return OperationFailed(
@@ -36,7 +36,9 @@ def storage_refused(cluster: str, problem: str) -> OperationFailed:
 
 def backup_failed(problems: Mapping[str, str]) -> OperationFailed:
     """Return the failure with the cause for each volume."""
-    return OperationFailed(_each(problems), code="backup.failed", title="The backup failed", kept="Earlier ones stay.")
+    return OperationFailed(
+        _each(problems), code="backup.failed", title="The backup failed", kept="Earlier backups are unaffected."
+    )
 
 
 def nothing_mounted(service: str, *, has_hooks: bool = False) -> OperationFailed:
@@ -52,14 +54,14 @@ def not_archiving(service: str) -> OperationFailed:
 def drill_failed(problems: Mapping[str, str]) -> OperationFailed:
     """Return the failure with the cause for each volume."""
     return OperationFailed(
-        _each(problems), code="backup.drill_failed", title="The backup did not pass its drill",
+        _each(problems), code="backup.drill_failed", title="The test restore failed",
         kept="The service was not changed.",
     )  # fmt: skip
 
 
 def only_read(why: str) -> str:
     """Return the warning of a drill without its scratch service."""
-    return f"No server is started on the backup, because its scratch service cannot be installed. {why}"
+    return f"No server is started on the backup, because the temporary service cannot be installed. {why}"
 
 
 def restore_failed(problems: Mapping[str, str]) -> OperationFailed:
@@ -105,7 +107,7 @@ def not_upgraded(service: Service, revision: int | None, backed_up: Service, why
         "action": SKIP_BACKUP, "title": "Upgrade without a backup",
         "detail": "If the upgrade damages the data, only earlier backups can be restored.",
     }  # fmt: skip
-    back = {"action": "rollback", "title": "Roll back", "detail": "Stay with the version that runs."}
+    back = {"action": "rollback", "title": "Roll back", "detail": "Keep the running version."}
     ways: list[Mapping[str, object]] = [retry, skip, *([{**back, "revision": revision}] if revision else [])]
     return _not_taken(backed_up, why, f"{service.name} was not upgraded.", ways)
 

@@ -80,7 +80,7 @@ class BuildSettingsIn(In):
     def validate_ca(self, text: str) -> str:
         """Return the certificates alone."""
         if "PRIVATE KEY-----" in text:
-            raise serializers.ValidationError("This holds a private key. Give only the certificates.")
+            raise serializers.ValidationError("This contains a private key. Give only the certificates.")
         found = network.certificates_in(text)
         try:
             if text:

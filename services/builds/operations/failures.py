@@ -27,14 +27,13 @@ _WAYS_OUT = {
     r"^Anybody can pull": "Make that repository private, and retry. Or an owner allows public ones "
     + _IN_SETTINGS.format("--allow-public"),
     r"(?i)certificate.verif|signer not trusted|unknown ?(authority|issuer)|local issuer|self.signed.cert|first cert": (
-        "If your company has signed that certificate, an owner can add its authority "
-        + _IN_SETTINGS.format("--ca FILE")
+        "If your company has signed that certificate, an owner can add its CA " + _IN_SETTINGS.format("--ca FILE")
     ),
     r"(UNAUTHORIZED|DENIED): ": "An owner can renew the registry's login, or add one for base images, "
     + _IN_SETTINGS.format("--login USER@HOST"),
     r"(?i)\b(DATABASE_URL|REDIS_URL|[A-Z_]*(SECRET|TOKEN|_KEY)[A-Z_]*)\b.{0,40}(not set|missing|required|undefined)"
     r"|(not found|missing|KeyError).{0,40}\b(DATABASE_URL|REDIS_URL|[A-Z_]*(SECRET|TOKEN|_KEY)[A-Z_]*)\b": (
-        "A build gets no secret and no binding unless you name it: add --build-secret NAME."
+        "A build gets no secret and no binding unless you name it in the app's build secrets (--build-secret NAME)."
     ),
     _NO_COMPILER: "The base image has no C compiler. Name one without slim or alpine in the Dockerfile's FROM.",
     r"cross-stage bind mounts": "kaniko leaves out a mount from another stage. Use COPY --from.",
@@ -102,8 +101,8 @@ def needs_baseline(namespace: str) -> OperationFailed:
 def not_pullable(registry: str, why: str) -> OperationFailed:
     """Return the failure of the probe."""
     way = (
-        "Nodes use neither the cluster's DNS nor the authorities of the build settings: use a registry with a name and "
-        "a certificate that they trust."
+        "Nodes use neither the cluster's DNS nor the CA certificates of the build settings: use a registry with a"
+        " name and a certificate that they trust."
     )
     if registry.startswith("127.0.0.1:"):
         way = (

@@ -19,18 +19,19 @@ _SHORT_LIVED = (
     (
         r"[0-9]{12}\.dkr[.-]ecr.*\.(amazonaws\.com|amazonaws\.com\.cn|on\.aws)",
         "AWS",
-        "A password of Amazon ECR ends after 12 hours. For builds, install the package registry or name another one. "
-        "To run an image from ECR, give no login: the nodes of EKS pull it with their own role.",
+        "An Amazon ECR password expires after 12 hours. For builds, install the package registry or name another one."
+        " To run an image from ECR, give no login: the nodes of EKS pull it with their own role.",
     ),
     (
         r"(.+\.)?gcr\.io|.+\.pkg\.dev",
         "oauth2accesstoken",
-        "An access token of Google ends after an hour. Use the user _json_key_base64 with a service account's key.",
+        "A Google access token expires after an hour. Use the user _json_key_base64 with a service account's key.",
     ),
     (
         r".+\.azurecr\.(io|cn|us)",
         "00000000-0000-0000-0000-000000000000",
-        "A token of `az acr login` ends after 3 hours. Use a service principal, or a token of `az acr token create`.",
+        "A token from `az acr login` expires after 3 hours. Use a service principal, or a token of `az acr token"
+        " create`.",
     ),
 )
 

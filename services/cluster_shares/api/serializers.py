@@ -33,7 +33,7 @@ class ShareQuotaIn(In):
     storage = _matching(_SIZE, "Give a size with its unit, such as 20Gi.")
     scratch = _matching(
         r"^[1-9][0-9]{0,3}[MG]i?$", "Give a size with its unit, such as 5Gi.",
-        help_text="What each container may write to its node's disk; at first 5Gi.",
+        help_text="The ephemeral storage limit of each container; 5Gi by default.",
     )  # fmt: skip
     gpu = serializers.IntegerField(min_value=0, max_value=10_000, required=False)
     services = serializers.IntegerField(min_value=0, max_value=10_000, required=False)

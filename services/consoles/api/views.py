@@ -52,7 +52,7 @@ class ConsolesOut(Out):
     """The consoles of a service. `refusal` says why the requesting user may not open them."""
 
     results = ConsoleOut(many=True)
-    one_off = serializers.BooleanField(help_text="Whether a command can run in a pod of its own.")
+    one_off = serializers.BooleanField(help_text="Whether a command can run in a separate pod.")
     refusal = serializers.CharField(allow_blank=True)
     idle_minutes = serializers.IntegerField()
 

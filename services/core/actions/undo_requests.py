@@ -36,7 +36,7 @@ def request_restore(service: Service, user: User) -> Operation:
         _check_bound_members(service)
         _reopen_stack(service.stack_id)
     row = _bring_back(service)
-    return service_requests.start_operation(row, user, "install", "Restore with its former data and values")
+    return service_requests.start_operation(row, user, "install", "Restore with its previous data and values")
 
 
 @transaction.atomic
@@ -49,7 +49,7 @@ def request_stack_restore(stack: Stack, user: User) -> Operation:
         raise errors.not_restorable(stack.name)
     for member in members:
         _bring_back(member)
-    return stack_requests.request_retry(stack, user, "Restore with its former data and values")
+    return stack_requests.request_retry(stack, user, "Restore with its previous data and values")
 
 
 def _check_bound_members(service: Service) -> None:
@@ -109,7 +109,7 @@ def request_delete_data(service: Service, user: User | None, *, confirm: str) ->
     if taken := free_names.name_conflict(row.cluster, row.namespace, [row.name]):  # that service may use the data
         raise taken
     Service.objects.filter(pk=row.pk).update(restorable_until=None, kept_secrets_blob=None)
-    summary = "Delete the data that was kept"
+    summary = "Delete the retained data"
     return service_requests.start_operation(row, user, "uninstall", summary, {"delete_data": True}, supersede=False)
 
 

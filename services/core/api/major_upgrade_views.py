@@ -30,7 +30,7 @@ class ConversionOut(Out):
 
 
 class MajorUpgradeOut(Out):
-    """The upgrade that is offered, or the way back from the last one."""
+    """The upgrade that is offered, or the rollback of the last one."""
 
     upgrade = ConversionOut(allow_null=True)
     rollback = ConversionOut(allow_null=True)
@@ -43,7 +43,7 @@ class ServiceMajorUpgrade(GenerationView):
 
     @extend_schema(operation_id="services_major_upgrade", responses=MajorUpgradeOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the upgrade that is offered, or the way back from the last one."""
+        """Return the upgrade that is offered, or the rollback of the last one."""
         service = access.get_service(request.user, id)
         self.generation = service.generation
         offer = major_upgrades.of_service(service)

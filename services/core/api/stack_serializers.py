@@ -58,7 +58,7 @@ class StackMemberOut(Out):
 
 
 class StackHealthOut(Out):
-    """The health of a stack: the worst verdict among its services, and which service has it."""
+    """The health of a stack: the worst status among its services, and which service has it."""
 
     verdict = serializers.ChoiceField(choices=Verdict.choices)
     reason = serializers.CharField(allow_blank=True)
@@ -151,5 +151,7 @@ class StackUninstallIn(In):
     """Whether to delete the data of all services too; if so, `confirm` must be the stack's name."""
 
     delete_data = serializers.BooleanField(required=False, default=False)
-    delete_data_later = serializers.BooleanField(required=False, help_text="Keep the data for 14 days, then delete it.")
+    delete_data_later = serializers.BooleanField(
+        required=False, help_text="Retain the data for 14 days, then delete it."
+    )
     confirm = serializers.CharField(required=False, allow_blank=True, default="", max_length=63)

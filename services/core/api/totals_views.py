@@ -13,7 +13,7 @@ from services.core.selectors.service_counts import totals
 
 
 class VerdictCountsOut(Out):
-    """The number of services by verdict; verdicts without services are omitted."""
+    """The number of services by health status; statuses without services are omitted."""
 
     healthy = serializers.IntegerField(required=False)
     progressing = serializers.IntegerField(required=False)

@@ -75,7 +75,7 @@ ALLOWED = {  # allowed values of the query parameters that have choices
 FILTERS = {
     "cluster": "Name or id.",
     "package": "Name.",
-    "verdict": "The health verdict.",
+    "verdict": "The health status.",
     "category": "Category of the package, such as `databases`.",
     "namespace": "Name.",
     "stack": "Name or id.",

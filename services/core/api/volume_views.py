@@ -32,7 +32,7 @@ class FormerServiceOut(Out):
 
 
 class VolumeOut(Out):
-    """A volume that was kept, with when it was created and since when it has been kept."""
+    """A retained volume, with when it was created and since when it has been retained."""
 
     id = serializers.UUIDField()
     name = serializers.CharField()
@@ -63,7 +63,7 @@ class Volumes(ApiView):
         responses=page_of(VolumeOut),
     )
     def get(self, request: ApiRequest, org: str) -> Response:
-        """Return a page of volumes, most recently kept first."""
+        """Return a page of retained volumes, most recently retained first."""
         organization = organizations.get_organization(request.user, org)
         filters = {one.name: request.query_params.get(one.name, "") for one in PARAMETERS}
         clusters.check_filter(organization, filters["cluster"])

@@ -43,7 +43,7 @@ def delegate_in_turn(run: Run, step: str, request: Callable[[], Operation | None
         try:
             return delegate(run, step, request, **match)
         except OperationInProgress as busy:
-            run.detail(step, "Waiting for the end of another operation")
+            run.detail(step, "Waiting for another operation to finish")
             raise WaitFor(UUID(str(busy.extra["operation"]))) from None
         except UserFault as refusal:
             raise as_failure(refusal) from refusal

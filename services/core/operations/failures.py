@@ -20,8 +20,8 @@ KEEP_VOLUMES = "What was applied stays in the cluster, volumes too."
 KEEP_APPLIED = "What was applied before stays as it is."
 KEEP_COMMANDS = "The commands that succeeded are not undone."
 RESTART_BEGUN = "The cluster finishes a rolling update that has begun. The other pods are not restarted."
-CONVERSION_BEGUN = "The cluster goes on with the change of version that has begun. Retry to finish it."
-SUSPEND_BEGUN = "The workloads that were stopped stay so. Retry to stop the others, or resume."
+CONVERSION_BEGUN = "The cluster continues the version change that has begun. Retry to finish it."
+SUSPEND_BEGUN = "The workloads that were stopped remain stopped. Retry to stop the others, or resume."
 RESUME_BEGUN = "The workloads that were started keep running. Retry to start the others."
 
 ACTIONS: Mapping[str, Action] = {
@@ -32,7 +32,9 @@ ACTIONS: Mapping[str, Action] = {
         "action": "retry", "title": "Retry", "detail": "Apply the same values again, to the cluster's present state.",
     },
     "rollback": {"action": "rollback", "title": "Roll back", "detail": "Return to the previous revision."},
-    "uninstall": {"action": "uninstall", "title": "Uninstall", "detail": "Remove the service; its volumes are kept."},
+    "uninstall": {
+        "action": "uninstall", "title": "Uninstall", "detail": "Remove the service; its volumes are retained.",
+    },
 }  # fmt: skip
 _ACTIONS_BEFORE_INSTALL = {
     "change": "Correct the values and install.",
@@ -148,7 +150,7 @@ def release_busy(release: str, revision: int, status: str, since: str) -> Operat
     """Return the failure of a release on which another client's Helm has not finished."""
     take_over = {
         "action": "retry",
-        "title": "Take it over",
+        "title": "Override it",
         "detail": "Marks that revision as failed and applies again. Make sure that nobody is working on it.",
     }
     return OperationFailed(
@@ -198,7 +200,7 @@ def probe_failed(service: str, result: ProbeResult, kind: str) -> OperationFaile
     return OperationFailed(
         result.message,
         code="probe.failed",
-        title=f"{service} does not work for its clients",
+        title=f"{service} does not work for clients",
         cause={**cause, "log_tail": [] if is_quoted else list(result.lines)} if result.pod else None,
         kept=UNCHANGED if is_check else KEEP_VOLUMES,
         next=[] if is_check else next_actions(kind),
@@ -320,19 +322,19 @@ def kept_volumes_lost(names: Sequence[str], namespace: str) -> OperationFailed:
         title="Its data is no longer in the cluster",
         whose="cluster",
         kept=NOTHING_APPLIED,
-        next=[_retry("Install it with its former values; the deleted volumes start empty."), ACTIONS["uninstall"]],
+        next=[_retry("Install it with its previous values; the deleted volumes start empty."), ACTIONS["uninstall"]],
     )
 
 
 def restored_version_withdrawn(version: str, reason: str) -> OperationFailed:
     """Return the failure of a restore whose version the publisher has withdrawn."""
     return OperationFailed(
-        f"The publisher withdrew {version}: {reason}",
+        f"The provider withdrew {version}: {reason}",
         code="restore.version_withdrawn",
         title="Its version was withdrawn",
         whose="package",
         kept=NOTHING_APPLIED,
-        next=[_retry("Install it with its data all the same, and upgrade it afterwards."), ACTIONS["uninstall"]],
+        next=[_retry("Install it with its data anyway, and upgrade it afterwards."), ACTIONS["uninstall"]],
     )
 
 
@@ -414,7 +416,7 @@ def pod_not_deleted(pods: str, kind: str, retry: Action) -> OperationFailed:
         code="scale.pod_stays",
         title=f"{pods} did not terminate",
         whose="cluster",
-        kept="Its data was already moved. Its volumes are kept.",
+        kept="Its data was already moved. Its volumes are retained.",
         next=next_actions(kind, [retry]),
     )
 
@@ -439,7 +441,7 @@ def command_failed(
 def upgrade_blocked(blockers: Sequence[str]) -> OperationFailed:
     """Return the failure of the check before a change of the major version."""
     return OperationFailed(
-        " ".join(blockers), code="upgrade.blocked", title="The check found obstacles", kept=UNCHANGED
+        " ".join(blockers), code="upgrade.blocked", title="The check found blocking problems", kept=UNCHANGED
     )
 
 
@@ -451,7 +453,7 @@ def conversion_undone(error: Mapping[str, Any], version: str) -> OperationFailed
         title="The major version could not be changed",
         whose=error["whose"],
         cause=error["cause"],
-        kept=f"Version {version} serves again, with all its data. Fix the cause, then start again.",
+        kept=f"Version {version} is running again, with all its data. Fix the cause, then start again.",
     )
 
 
@@ -529,7 +531,7 @@ def delete_hook_failed(name: str, message: str) -> OperationFailed:
     without = {
         "action": "uninstall_without_hooks", "title": "Uninstall without hooks",
         "detail": "What the hook would save or clean up is not done, so something may be lost or left behind. "
-        f"Volumes are kept. In a shell: anywhere uninstall {name} --skip-hooks",
+        f"Volumes are retained. CLI: anywhere uninstall {name} --skip-hooks",
     }  # fmt: skip
     title = "A hook of the uninstall failed"
     return OperationFailed(message, code="helm.hook_failed", title=title, whose="package", next=[again, without])

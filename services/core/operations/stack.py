@@ -38,7 +38,7 @@ CHANGE = {"action": "change", "detail": "Correct the values of this service, the
 UNINSTALL = {
     "action": "uninstall",
     "title": "Uninstall",
-    "detail": "Remove all services of the stack; their volumes are kept.",
+    "detail": "Remove all services of the stack; their volumes are retained.",
 }
 UNINSTALL_REST = {"action": "uninstall", "title": "Uninstall the rest", "detail": "Continues where it stopped."}
 
@@ -175,7 +175,7 @@ def _apply_member(run: Run, stack: Stack, service: Service, verb: str) -> None:
         run.skip(service.member, "uninstalled")
         return
     if service.suspension and service.has_deferred_change:
-        run.skip(service.member, "waits for its resumption")
+        run.skip(service.member, "waits until it is resumed")
         return
     with run.step(service.member):
         child = _current_operation(run, service)

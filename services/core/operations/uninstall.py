@@ -33,7 +33,7 @@ from services.core.rules.observing import availability
 
 DELETION_SECONDS = 180
 _HOOK_FAILED = re.compile(r"resource .*not ready|(pre|post)-delete")  # an uninstall waits for nothing but its hooks
-STEPS = (("remove", "Uninstall the release"), ("gone", "Wait for deletion"), ("data", "Keep or delete volumes"))
+STEPS = (("remove", "Uninstall the release"), ("gone", "Wait for deletion"), ("data", "Retain or delete volumes"))
 
 
 @handler("uninstall", steps=STEPS, deadline_seconds=20 * 60, verifies=True)
@@ -266,9 +266,9 @@ def _keep_or_delete_volumes(
     there = [volume for volume in noted if volumes.exists(gateways, volume, service.namespace, stays=True)]
     lost = [volume.name for volume in noted if volume not in there]
     if lost:
-        run.log(f"Deleted by the cluster instead of being kept: {', '.join(lost)}.", level="error", step="data")
+        run.log(f"Deleted by the cluster instead of being retained: {', '.join(lost)}.", level="error", step="data")
     names = ", ".join(volume.name for volume in there)
-    run.log(f"Kept in {service.namespace}: {names}." if there else "There are no volumes to keep.", step="data")
+    run.log(f"Retained in {service.namespace}: {names}." if there else "There are no volumes to retain.", step="data")
     return there, bool(lost)
 
 
@@ -294,7 +294,7 @@ def _delete_unless_taken(run: Run, gateways: Gateways, service: Service, item: R
     if live is None or item.uid not in ("", live["metadata"]["uid"]):
         return False
     if ownership.other_release(live, service) or gateways.helm.owner(service.name, service.namespace) is not None:
-        run.log(f"Kept {item.kind} {item.name}: it now belongs to another release.", level="warning", step="data")
+        run.log(f"Retained {item.kind} {item.name}: it now belongs to another release.", level="warning", step="data")
         run.save_checkpoint(somebody_elses=True)
         return False
     is_deleted = ownership.delete_exactly(gateways.kubernetes, ref, live["metadata"]["uid"])

@@ -39,7 +39,7 @@ def _problem_with_yaml(name: str) -> str | None:
 def problem_with_namespace(namespace: str) -> str | None:
     """Return a sentence that says what is wrong with a namespace, or None when it can be used."""
     if namespace in _RESERVED:
-        return f"{namespace} belongs to the cluster itself. Choose another."
+        return f"{namespace} is a system namespace. Choose another."
     if not namespace or len(namespace) > NAMESPACE_LIMIT or not _LABEL.fullmatch(namespace):
         return "Use up to 63 lowercase letters, digits and hyphens; begin and end with a letter or digit."
     return _problem_with_yaml(namespace)

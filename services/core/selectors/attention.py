@@ -28,7 +28,7 @@ _RECOVERED = Q(
     health_since__gt=F("operation__finished_at"),
     applied_generation__gte=F("generation"),
 )
-_VERDICT_TEXTS = {Verdict.FAILED: "does not work", Verdict.DEGRADED: "is degraded"}
+_VERDICT_TEXTS = {Verdict.FAILED: "has failed", Verdict.DEGRADED: "is degraded"}
 
 
 def needs_attention(
@@ -43,7 +43,7 @@ def needs_attention(
         found.append(
             item(
                 "cluster_unreachable",
-                f"{cluster.name} does not answer",
+                f"{cluster.name} is unreachable",
                 cluster.unreachable_reason,
                 cluster.reachable_since,
                 "View cluster",
@@ -78,7 +78,7 @@ def needs_attention(
                 f"{service.name} {_VERDICT_TEXTS[Verdict(service.verdict)]}",
                 service.reason,
                 service.health_since,
-                "See why",
+                "View details",
                 f"/o/{slug}/services/{service.pk}",
                 service=reference(service),
                 cluster=reference(service.cluster),

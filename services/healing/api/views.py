@@ -33,7 +33,7 @@ class DifferenceOut(Out):
     wanted = serializers.CharField(allow_null=True, help_text=VALUE_HELP)
     manager = serializers.CharField(allow_blank=True, help_text="The program that wrote it, such as kubectl-edit.")
     at = serializers.DateTimeField(allow_null=True, help_text="When that program last changed the object.")
-    warning = serializers.CharField(allow_blank=True, help_text="What speaks against reverting it.")
+    warning = serializers.CharField(allow_blank=True, help_text="The risk of reverting it, if any.")
     can_revert = serializers.BooleanField()
     state = serializers.ChoiceField(choices=STATES)
 
@@ -57,7 +57,7 @@ class HealingOut(Out):
 
 
 class RevertIn(In):
-    """The ids of differences."""
+    """The ids of drifted fields or objects."""
 
     differences = serializers.ListField(child=serializers.CharField(max_length=16), min_length=1, max_length=500)
 
@@ -69,7 +69,7 @@ class AcceptIn(RevertIn):
 
 
 class RepairIn(In):
-    """The playbook to run. For a sign with a node, `confirm` is the name of that node, which must be off."""
+    """The playbook to run. For a symptom with a node, `confirm` is the name of that node, which must be off."""
 
     playbook = serializers.ChoiceField(choices=list(PLAYBOOKS))
     confirm = serializers.CharField(max_length=253, default="", allow_blank=True)
@@ -92,7 +92,7 @@ class Revert(ApiView):
 
     @extend_schema(operation_id="services_revert", request=RevertIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the operation that reverts these differences and leaves the others."""
+        """Return the operation that reverts this drift and leaves any other."""
         service, body = get_service(request.user, id, to="operate"), self.read(RevertIn)
         differences = live.chosen(live.read(service), body["differences"])
         return self.accepted(OperationOut(actions.request_revert(service, request.user, differences)).data)
@@ -103,7 +103,7 @@ class Accept(ApiView):
 
     @extend_schema(operation_id="services_accept_drift", request=AcceptIn, responses=HealingOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Set the state of these differences. No policy reverts or reports one that is kept or ignored."""
+        """Set the state of this drift. No policy reverts or reports drift that is `kept` or `ignored`."""
         service, body = get_service(request.user, id, to="operate"), self.read(AcceptIn)
         found = live.read(service)
         actions.set_state(service, request.user, live.chosen(found, body["differences"]), body["state"])

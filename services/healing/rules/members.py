@@ -15,7 +15,7 @@ from services.core.rules.procedures.commands import workloads
 from services.healing.rules.playbooks import LostMember, Sign, is_older, silent_node
 
 GONE_FOR = timedelta(minutes=10)  # time for a disk to be attached again, or for a node to be added beside it
-NO_COPIES = "It cannot be rebuilt, since its package declares no copies with these values: restore a backup."
+NO_COPIES = "It cannot be rebuilt, since its data is not replicated with these values: restore a backup."
 _MISSING = re.compile(r"does not exist|\.NotFound|code = NotFound")
 
 
@@ -90,7 +90,7 @@ def _loss(pod: Raw, claims: Sequence[Raw], facts: MemberFacts) -> _Loss | None:
     name = name_of(pod)
     if text_at(pod, "metadata", "deletionTimestamp"):
         node = silent_node(pod, facts.now)
-        return _Loss(f"{name} is away with the node {node}.", False) if node else None
+        return _Loss(f"{name} is on the unreachable node {node}.", False) if node else None
     if any(text_at(one, "status", "phase") == "Lost" for one in claims):
         return _Loss(f"The volume of {name} is gone.", True)
     if text_at(pod, "status", "phase") != "Pending":

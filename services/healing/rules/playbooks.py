@@ -33,11 +33,11 @@ class Playbook:
 
 PLAYBOOKS = {
     "deleted_objects": Playbook("Deleted objects", "Restore", ACT),
-    "changed_fields": Playbook("Changes by hand", "Revert", SUGGEST),
+    "changed_fields": Playbook("Manual changes", "Revert", SUGGEST),
     "crash_loop": Playbook("Crashes after a change", "Roll back", SUGGEST),
     "failed_pods": Playbook("Evicted and failed pods", "Delete", ACT),
-    "lost_node": Playbook("Pods on a silent node", "Replace", SUGGEST, may_act=False),
-    "lost_member": Playbook("Members without their disk", "Rebuild", SUGGEST),
+    "lost_node": Playbook("Pods on an unreachable node", "Replace", SUGGEST, may_act=False),
+    "lost_member": Playbook("Members with a lost volume", "Rebuild", SUGGEST),
     "finalizers": Playbook("Stuck finalizers", "", SUGGEST, may_act=False),
 }
 
@@ -85,7 +85,7 @@ def signs_in(objects: Sequence[Raw], pods: Sequence[Raw], now: datetime) -> Iter
         owners = {kind_of(owner) for owner in mappings_at(pod, "metadata", "ownerReferences")}
         if text_at(pod, "metadata", "deletionTimestamp"):
             if "StatefulSet" in owners and node:
-                text = f"Pod {name} cannot be replaced, since the node {node} does not confirm its end."
+                text = f"Pod {name} cannot be replaced, since the node {node} does not confirm that it has terminated."
                 yield Sign("lost_node", uid, text, name, node)
         elif "ReplicaSet" in owners and text_at(pod, "status", "phase") == "Failed":
             changes = [text_at(one, "lastTransitionTime") for one in mappings_at(pod, "status", "conditions")]
@@ -109,11 +109,11 @@ def spent_budget(repairs: Sequence[datetime], now: datetime) -> str:
     """Return why a service with repairs at these times gets no other now; "" when it may."""
     for most, period, words in BUDGETS:
         if sum(now - at < period for at in repairs) >= most:
-            return f"Nothing is done: it has had {most} repairs within {words}."
+            return f"Healing is paused: it has had {most} repairs within {words}."
     return ""
 
 
 def outbreak(sick: int, services: int) -> str:
     """Return why nothing is repaired when this many services of a cluster became unhealthy together; else ""."""
     is_many = sick >= 3 and sick * 10 > services
-    return f"Nothing is done: {sick} services became unhealthy together, so check the cluster." if is_many else ""
+    return f"Healing is paused: {sick} services became unhealthy together, so check the cluster." if is_many else ""

@@ -66,7 +66,7 @@ class AttentionList(ApiView):
 
     @extend_schema(operation_id="attention_list", responses=AttentionListOut)
     def get(self, request: ApiRequest, org: str) -> Response:
-        """Return what needs a person, over all services. An item ends with its cause."""
+        """Return what needs attention across all services. An item disappears when its cause is resolved."""
         organization = get_organization(request.user, org)
         found = {
             "results": selectors.everything(organization),

@@ -30,7 +30,7 @@ class CancelImportIn(In):
     """How an import is cancelled."""
 
     source_is_gone = serializers.BooleanField(
-        default=False, help_text="After a failed attempt: leave the source alone."
+        default=False, help_text="After a failed attempt: do not clean up the source."
     )
 
 
@@ -49,19 +49,21 @@ class ImportOut(Out):
     excluded_schemas = serializers.ListField(child=serializers.CharField())
     file_bytes = serializers.IntegerField()
     received_bytes = serializers.IntegerField(allow_null=True, help_text="Null until the file may be sent.")
-    findings = FindingOut(many=True, help_text="An error keeps the copy from starting.")
-    follows = serializers.BooleanField(help_text="Whether changes are replicated. If not, the finish copies all again.")
+    findings = FindingOut(many=True, help_text="An error prevents the copy from starting.")
+    follows = serializers.BooleanField(
+        help_text="Whether changes are replicated. If not, the cut-over copies everything again."
+    )
     pause_seconds = serializers.FloatField(allow_null=True, help_text="Estimated; measured once it is finished.")
     lag_bytes = serializers.IntegerField(allow_null=True)
     measured_at = serializers.DateTimeField(allow_null=True)
-    problem = serializers.CharField(allow_blank=True, help_text="Why it does not follow.")
+    problem = serializers.CharField(allow_blank=True, help_text="Why changes are not replicated.")
     operation = OperationLineOut(allow_null=True)
 
 
 class ImportSourcesOut(Out):
     """What a package imports from."""
 
-    schemes = serializers.ListField(child=serializers.CharField(), help_text="Of the URIs.")
+    schemes = serializers.ListField(child=serializers.CharField(), help_text="The schemes of the accepted URIs.")
     takes_files = serializers.BooleanField()
     excludes_schemas = serializers.BooleanField(help_text="Whether schemas can be left out.")
 
@@ -69,7 +71,7 @@ class ImportSourcesOut(Out):
 class ServiceImportOut(ImportSourcesOut):
     """What a service imports from, and its latest import."""
 
-    refusal = serializers.CharField(allow_blank=True, help_text="Why it takes no import now; empty when it does.")
+    refusal = serializers.CharField(allow_blank=True, help_text="Why it cannot import now; empty when it can.")
     latest = ImportOut(allow_null=True)
 
 

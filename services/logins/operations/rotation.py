@@ -28,11 +28,11 @@ from services.logins import actions, errors, rules, selectors
 
 STEPS = (
     ("open", "Add the new password"),
-    ("switch", "Put it into the binding"),
-    ("drain", "Wait until the former password is unused"),
-    ("close", "End the former password"),
+    ("switch", "Update the binding"),
+    ("drain", "Wait until the old password is unused"),
+    ("close", "Revoke the old password"),
 )
-END_INTERRUPTED = ("end", "End the passwords of an interrupted rotation")
+END_INTERRUPTED = ("end", "Revoke the passwords of an interrupted rotation")
 DRAIN_SECONDS, DRAIN_SECONDS_AFTER_LEAK = 300, 30
 HOLD_SECONDS, RECHECK_SECONDS, ASK_SECONDS = 10, 10, 20
 
@@ -120,7 +120,7 @@ def _drain(run: Run) -> None:
     with opened_release(run) as (service, gateways, _):
         while users := _users_of_former(run, gateways, service):
             if (timezone.now() - since).total_seconds() > overlap + patience:
-                run.log(f"The former password ends, although {users} had it.", level="warning", step="drain")
+                run.log(f"The old password is revoked, although {users} had it.", level="warning", step="drain")
                 break
             run.detail("drain", f"It is in use by {users}")
             if run.clock.now() - began > HOLD_SECONDS:

@@ -82,7 +82,7 @@ def restore_topic(run: Run) -> None:
         if not run.is_stop_requested():
             raise
         run.ignore_stops()
-        run.left_behind = "Its job could not be stopped, and runs to its end."
+        run.left_behind = "Its job could not be stopped, and runs to completion."
         service = _service(run)
         with suppress(GatewayError), run.connect(access_of(service.cluster)) as gateways:
             stop_import(gateways.kubernetes, service, run.operation.pk)

@@ -26,7 +26,9 @@ class ServiceLevelOut(Out):
     observed_seconds = serializers.IntegerField()
     down_seconds = serializers.IntegerField()
     outages = serializers.IntegerField()
-    seconds_to_recover = serializers.IntegerField(allow_null=True, help_text="The mean of the outages that have ended.")
+    seconds_to_recover = serializers.IntegerField(
+        allow_null=True, help_text="The mean duration of the outages that have ended."
+    )
 
 
 class StatementServiceOut(Out):

@@ -43,7 +43,7 @@ class UsedAmountsOut(Out):
 
 
 class ServiceUsageOut(UsedAmountsOut):
-    """The usage of a service under one plan; data kept after an uninstall has no plan."""
+    """The usage of a service under one plan; data retained after an uninstall has no plan."""
 
     service = serializers.UUIDField()
     name = serializers.CharField()

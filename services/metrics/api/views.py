@@ -28,7 +28,7 @@ class NumbersRenderer(JSONRenderer):
 
 
 class SeriesOut(Out):
-    """A line of a plot: a value for each of `times`, null for a gap. `limit` marks a request, limit or size."""
+    """A series of a graph: a value for each of `times`, null for a gap. `limit` marks a request, limit or size."""
 
     label = serializers.CharField()  # type: ignore[assignment]
     values = serializers.ListField(child=serializers.FloatField(allow_null=True))
@@ -36,7 +36,7 @@ class SeriesOut(Out):
 
 
 class PanelOut(Out):
-    """A plot. `problem` says why it, or a part of it, could not be read."""
+    """A graph. `problem` says why it, or a part of it, could not be read."""
 
     id = serializers.CharField()
     title = serializers.CharField()
@@ -50,7 +50,7 @@ class PanelOut(Out):
 class MarkOut(Out):
     """An operation or a change of health in the plotted time range."""
 
-    time = serializers.IntegerField(help_text="In seconds since 1970.")
+    time = serializers.IntegerField(help_text="In Unix time (seconds).")
     kind = serializers.ChoiceField(choices=["operation", "health"])
     title = serializers.CharField()
     severity = serializers.ChoiceField(choices=["info", "warning", "critical"])
@@ -101,7 +101,7 @@ class MetricsOut(Out):
     source = serializers.CharField(allow_blank=True)  # type: ignore[assignment]
     to = serializers.DateTimeField()
     step = serializers.IntegerField(help_text="Interval between the points of `times`, in seconds.")
-    times = serializers.ListField(child=serializers.IntegerField(), help_text="In seconds since 1970; at most 300.")
+    times = serializers.ListField(child=serializers.IntegerField(), help_text="In Unix time (seconds); at most 300.")
     panels = PanelOut(many=True)
     marks = MarkOut(many=True)
     now = NowOut()

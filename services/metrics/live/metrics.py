@@ -41,7 +41,7 @@ NOT_SEEN = "The service has no pods yet. The first values come about a minute af
 NO_DATA = (
     "There is no data in this time range. Data arrives about a minute after monitoring or the service is installed."
 )
-RARE_VALUES = "There is no data in this time range yet: its plots have one point every {}. Choose a shorter range."
+RARE_VALUES = "There is no data in this time range yet: its graphs have one point every {}. Choose a shorter range."
 SIMULATED = "This is a practice cluster: its containers do not really run, and the series are simulated."
 NO_PERMISSION = "The portal may not query Prometheus there. Replace the credential on the cluster's page."
 TOO_SLOW = f"The cluster did not answer within {TOTAL_SECONDS:.0f} seconds. Retry, or choose a shorter range."

@@ -43,7 +43,7 @@ class SignOffOut(Out):
 
 
 class ModelVersionOut(Out):
-    """A version of a registered model at the gate."""
+    """A version of a registered model under the promotion rules."""
 
     id = serializers.UUIDField()
     model = serializers.CharField()
@@ -82,16 +82,18 @@ class RetrainingOut(Out):
 
 
 class ModelVersionsOut(Out):
-    """The gate of a service."""
+    """The promotion rules and model versions of a service."""
 
     is_offered = serializers.BooleanField(help_text="Whether its package serves models.")
-    model = serializers.CharField(allow_blank=True, help_text="Its name in the registry; empty without a gate.")
+    model = serializers.CharField(
+        allow_blank=True, help_text="Its name in the registry; empty without promotion rules."
+    )
     approvals_needed = serializers.IntegerField()
     problem = serializers.CharField(allow_blank=True, help_text="What keeps versions from arriving or advancing.")
     traffic = ModelTrafficOut(many=True)
     results = ModelVersionOut(many=True, help_text="The newest 50, and those in use.")
     retraining_job = serializers.CharField(allow_blank=True)
-    retraining_note = serializers.CharField(allow_blank=True, help_text="What holds a retraining back.")
+    retraining_note = serializers.CharField(allow_blank=True, help_text="What blocks a retraining.")
     retrainings = RetrainingOut(many=True)
 
 

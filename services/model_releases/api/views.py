@@ -20,7 +20,9 @@ from services.model_releases.api.serializers import (
     RejectModelIn,
 )
 
-VERSION_TEXT = "By default the one with the most traffic. A version that the gate has stopped is shown as it was then."
+VERSION_TEXT = (
+    "By default the one with the most traffic. A version that the promotion rules have stopped is shown as it was then."
+)
 
 
 class ModelVersions(ApiView):
@@ -28,7 +30,7 @@ class ModelVersions(ApiView):
 
     @extend_schema(operation_id="models_list", responses=ModelVersionsOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the versions at its gate, the traffic, and recent retraining."""
+        """Return the versions under its promotion rules, the traffic, and recent retraining."""
         return self.show(ModelVersionsOut, selectors.overview(get_service(request.user, id)))
 
 
@@ -60,7 +62,7 @@ class PromoteModel(ApiView):
 
     @extend_schema(operation_id="models_promote", request=PromoteModelIn, responses=ModelVersionsOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """End a canary early, return to a version that has been live, or send any other through the gate again."""
+        """End a canary early, return to a version that has been live, or check any other against the rules again."""
         service = get_service(request.user, id, to="change")
         actions.promote(service, request.user, **self.read(PromoteModelIn))
         return self.show(ModelVersionsOut, selectors.overview(service))

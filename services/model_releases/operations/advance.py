@@ -108,7 +108,7 @@ def _admit(service: Service) -> ModelVersion | None:
     """Return the newest approved version as the candidate. Thresholds and live version may have changed since."""
     for version in service.model_versions.filter(stage=ModelStage.WAITING).order_by("-created_at"):
         if version.model != selectors.settings_of(service)["model"]:
-            move(version, ModelStage.SUPERSEDED, "The go-live rules now follow another model.")
+            move(version, ModelStage.SUPERSEDED, "The promotion rules now follow another model.")
         elif selectors.approvals_missing(version):
             continue
         elif failed := check_thresholds(version):
@@ -188,7 +188,7 @@ def _end_canary_when_due(version: ModelVersion, facts: GateFacts, now: datetime)
 
 
 def _make_live(gate: ModelGate, version: ModelVersion) -> None:
-    replaced = f"Version {version.number} went live."
+    replaced = f"Version {version.number} was promoted."
     if live := selectors.live_of(gate.service):
         move(live, ModelStage.RETIRED, replaced)
     for older in gate.service.model_versions.filter(stage=ModelStage.WAITING, created_at__lt=version.created_at):

@@ -32,7 +32,7 @@ class MovedServiceOut(Out):
     bytes = serializers.IntegerField(help_text="The size of its last backup, or else the capacity of its volumes.")
     is_measured = serializers.BooleanField(help_text="False when `bytes` is the capacity.")
     changes_storage_class = serializers.BooleanField(help_text="The cluster lacks its class; it gets the default.")
-    notes = serializers.ListField(child=serializers.CharField(), required=False, help_text="What would not survive.")
+    notes = serializers.ListField(child=serializers.CharField(), required=False, help_text="What the move would lose.")
 
 
 class MovePlanOut(Out):

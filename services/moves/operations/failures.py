@@ -23,9 +23,8 @@ def undone(source: str, unfinished: Sequence[str]) -> str:
 def partly_moved(names: Sequence[str], source: str, target: str) -> str:
     """Return what a move has left that failed after its point of no return."""
     return (
-        f"The move was not undone, since {target} may have newer data. Not finished: {', '.join(names)}. "
-        f"Open it on {target} and retry it, or let it take over if it is a standby; "
-        f"once it runs there, uninstall it on {source}."
+        f"The move was not undone, since {target} may have newer data. Not finished: {', '.join(names)}. Open it on"
+        f" {target} and retry it, or promote it if it is a standby; once it runs there, uninstall it on {source}."
     )
 
 

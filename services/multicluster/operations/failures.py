@@ -11,9 +11,9 @@ from services.core.models import Service
 CONTINUE_OR_UNDO = {
     "action": "copies",
     "title": "Continue or undo the change",
-    "detail": "Correct the cause and continue, or roll back the copies that were changed.",
+    "detail": "Fix the cause and continue, or roll back the copies that were changed.",
 }
-UNDO_AGAIN = {"action": "copies", "title": "Undo the rest", "detail": "Correct the cause, then undo once more."}
+UNDO_AGAIN = {"action": "copies", "title": "Undo the rest", "detail": "Fix the cause, then undo again."}
 LEFT_ALONE = "It is left as it is: it was edited or uninstalled since, or has no earlier revision."
 
 
@@ -32,7 +32,7 @@ def unhealthy(copy: Service, verdict: str) -> OperationFailed:
 def interrupted() -> OperationFailed:
     """Return the failure of a stage whose health no longer says anything about the change."""
     detail = "Somebody changed, suspended or uninstalled this copy while it was watched."
-    return OperationFailed(detail, code="copies.interrupted", title="It was changed by hand")
+    return OperationFailed(detail, code="copies.interrupted", title="It was changed manually")
 
 
 def stopped(error: Mapping[str, Any], cluster: str, kept: str, way: Mapping[str, str]) -> OperationFailed:

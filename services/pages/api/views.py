@@ -23,28 +23,28 @@ CHECK_SECONDS = 20.0
 
 
 class PageOut(Out):
-    """A web page of a service."""
+    """A web UI of a service."""
 
     name = serializers.CharField()
     title = serializers.CharField()
     found = serializers.BooleanField(help_text="Not declared by the package: detected from the port's name or number.")
-    url = serializers.CharField(help_text="URL of the page. Visitors without a session are redirected to the portal.")
-    open_path = serializers.CharField(help_text="Portal path that signs the user in to the page and redirects to it.")
+    url = serializers.CharField(help_text="URL of the web UI. Visitors without a session are redirected to the portal.")
+    open_path = serializers.CharField(help_text="Portal path that signs the user in to the web UI and redirects to it.")
 
 
 class PagesOut(Out):
-    """The web pages of a service. `refusal` says why they cannot be opened."""
+    """The web UIs of a service. `refusal` says why they cannot be opened."""
 
     results = PageOut(many=True)
     refusal = serializers.CharField(allow_blank=True)
 
 
 class ServicePages(ApiView):
-    """The web pages of a service."""
+    """The web UIs of a service."""
 
     @extend_schema(operation_id="services_pages", responses=PagesOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the pages that the package names, else one for each port that speaks HTTP."""
+        """Return the web UIs that the package declares, else one for each port that speaks HTTP."""
         service = access.get_service(request.user, id)
         found = selectors.pages(service) if service.state == ServiceState.PRESENT else []
         try:
@@ -64,7 +64,7 @@ class ServicePageOpen(ApiView):
 
     @extend_schema(operation_id="services_open_page", request=EmptyIn, responses=PageOut)
     def post(self, request: ApiRequest, id: UUID, name: str) -> Response:
-        """Check that the page responds and return it; open its `url` in a browser."""
+        """Check that the web UI responds and return it; open its `url` in a browser."""
         service = access.get_service(request.user, id, to="reveal")
         self.read(EmptyIn)
         credentials.require(service, request.user)

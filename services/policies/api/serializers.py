@@ -90,7 +90,7 @@ class PolicyOut(PolicyPreviewOut):
     completed_at = serializers.SerializerMethodField()
 
     def get_completed_at(self, policy: Policy) -> datetime | None:
-        """Return, for upkeep, when its procedure last succeeded, also at a person's request."""
+        """Return, for scheduled maintenance, when its procedure last succeeded, including manual runs."""
         return registry.kinds()[policy.kind].completed_at(policy)
 
     def get_is_yielding(self, policy: Policy) -> bool:
@@ -120,7 +120,7 @@ class AutomationSwitchOut(Out):
     """The switch of an organization or a cluster. A cluster's policies also rest while its organization is paused."""
 
     paused = serializers.BooleanField()
-    pause = PauseOut(allow_null=True, help_text="The pause that holds here, if any.")
+    pause = PauseOut(allow_null=True, help_text="The pause that is in effect, if any.")
 
 
 class OverrideOut(Out):
@@ -139,4 +139,4 @@ class AutomationOut(Out):
     policies = PolicyOut(many=True)
     overrides = OverrideOut(many=True)
     actions = PolicyActionOut(many=True, help_text="The newest ones.")
-    options = serializers.DictField(help_text="The kinds of policy that suit the service, each with its choices.")
+    options = serializers.DictField(help_text="The kinds of policy that apply to the service, each with its choices.")

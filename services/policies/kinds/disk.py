@@ -44,11 +44,11 @@ class DiskIn(In):
 class DiskGrowth(PolicyKind):
     """Expands the volumes whose size one value sets, when the fullest of them passes the threshold."""
 
-    name, title, spec = "disk", "Disk growth", DiskIn
+    name, title, spec = "disk", "Storage autoscaling", DiskIn
 
     def describe(self, service: Service, spec: Spec) -> str:
         """Return, for example, "Grow persistence.size by a quarter at 85 % full, up to 100Gi"."""
-        return f"Grow {spec['path']} by a quarter at {spec['percent']} % full, up to {spec['limit']}"
+        return f"Expand {spec['path']} by 25 % at {spec['percent']} % full, up to {spec['limit']}"
 
     def check(self, service: Service, spec: Spec) -> Spec:
         """Return the spec with the path of its value."""
@@ -115,7 +115,7 @@ def _grow(situation: Situation, claims: list[Claim], full: str, later: datetime)
         not _is_expandable(service, claims) and NOT_EXPANDABLE,
         desired > size and service.applied_generation >= service.generation and "It is being expanded.",
         (goal <= size or goal < desired) and AT_LIMIT,
-        grown_at and now < datetime.fromisoformat(grown_at) + BETWEEN and "It grows at most once in 6 hours.",
+        grown_at and now < datetime.fromisoformat(grown_at) + BETWEEN and "It is expanded at most once in 6 hours.",
     )
     if obstacle := next(filter(None, obstacles), ""):
         return Decision(later, f"{full} {obstacle}")

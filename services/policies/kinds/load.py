@@ -52,7 +52,7 @@ class LoadIn(In):
 class Load(PolicyKind):
     """Keeps the load of each replica near a target."""
 
-    name, title, spec = "load", "Scaling by load", LoadIn
+    name, title, spec = "load", "Autoscaling", LoadIn
     acts_in_cluster = True
 
     def describe(self, service: Service, spec: Spec) -> str:

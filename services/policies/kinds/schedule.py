@@ -89,7 +89,7 @@ class Schedule(PolicyKind):
         done = Decision(next_at, reason=f"Scheduled for {local:%a %H:%M} ({spec['time_zone']}).")
         done = replace(done, memory={"done": run.isoformat()})
         if _is_overtaken(policy, run, now):
-            return _skipped(done, "A later schedule has come since.")
+            return _skipped(done, "A later scheduled action superseded it.")
         if now - run > MAX_DELAY:
             return _skipped(done, "It could not run within 6 hours.")
         decision = {"scale": _scale, "suspend": _suspend, "resume": _resume}[spec["action"]](situation, run, done)
@@ -120,7 +120,7 @@ def _skipped(done: Decision, why: str) -> Decision:
 def _yield_to_person(chosen: datetime | None, run: datetime, now: datetime, done: Decision) -> Decision | None:
     """Return how the run gives way to what a person chose at that time; None when it need not."""
     if chosen and chosen >= run:
-        return _skipped(done, "A person has chosen otherwise since.")
+        return _skipped(done, "A manual change has overridden it.")
     if chosen and now < (until := chosen + components.HOLD):
         return Decision(until, YIELDING)
     return None
@@ -146,7 +146,7 @@ def _resume(situation: Situation, run: datetime, done: Decision) -> Decision:
         return replace(done, reason="")
     suspended = _by_person(policy, "suspend")
     if suspended and not selectors.operations(policy.service).filter(kind="resume", created_at__gt=suspended).exists():
-        return _skipped(done, "A person suspended it, so it stays suspended.")
+        return _skipped(done, "It was suspended manually, so it stays suspended.")
     return replace(done, request=lambda service: request_resume(service, None))
 
 

@@ -65,11 +65,11 @@ class DueRun:
 class Upkeep(PolicyKind):
     """Its memory is that of `absences`, and `unneeded_at`: when the service last did not need the procedure."""
 
-    name, title, spec = "upkeep", "Upkeep", UpkeepIn
+    name, title, spec = "upkeep", "Scheduled maintenance", UpkeepIn
     stops_after_failures = False  # it becomes overdue instead
 
     def describe(self, service: Service, spec: Spec) -> str:
-        """Return, for example, "Repair at 03:00 on Sunday (UTC), and after a pod's long absence"."""
+        """Return, for example, "Repair at 03:00 on Sunday (UTC), and after a pod's long downtime"."""
         procedure = declared(service.version.definition).get(spec["procedure"])
         if procedure is None:
             return f"{spec['procedure']} is turned off"
@@ -77,7 +77,7 @@ class Upkeep(PolicyKind):
         risk = f". {upkeep['risk'].rstrip('.')}" if "risk" in upkeep else ""
         if not spec["enabled"]:
             return f"{procedure['title']} is turned off{risk}"
-        also = ", and after a pod's long absence" if upkeep.get("afterAbsence") else ""
+        also = ", and after a pod's long downtime" if upkeep.get("afterAbsence") else ""
         if spec["cron"] and cron.longest_interval(spec["cron"]) > cron.longest_interval(upkeep["schedule"]):
             also += risk
         return f"{procedure['title']} {cron.in_words(_schedule(procedure, spec))} ({spec['time_zone']}){also}"
@@ -143,7 +143,9 @@ class Upkeep(PolicyKind):
         if runs.filter(state=State.CANCELLED, finished_at__gt=max(policy.saved_at, now - HOLD)).exists():
             return Decision(now + absences.SHORTEST_INTERVAL, YIELDING, memory=memory)
         if runs.filter(state__in=ACTIVE).exists():
-            return Decision(now + absences.SHORTEST_INTERVAL, "Waiting for its other upkeep.", memory=memory)
+            return Decision(
+                now + absences.SHORTEST_INTERVAL, "Waiting for its other scheduled maintenance.", memory=memory
+            )
         request = partial(request_upkeep, procedure=procedure)
         return Decision(later, reason=due.reason, request=request, memory=memory)
 
@@ -172,7 +174,7 @@ def due_run(policy: Policy, procedure: Procedure, began: datetime | None) -> Due
     (at,) = cron.next_runs(_schedule(procedure, policy.spec), zone, since, 1)
     scheduled = DueRun(at, f"Scheduled for {at.astimezone(ZoneInfo(zone)):%a %d %b %H:%M} ({zone}).")
     if (returned := parse_time(policy.memory.get("returned_at"))) and returned > since:
-        return min(scheduled, DueRun(returned, "A pod was away, and may have missed writes."))
+        return min(scheduled, DueRun(returned, "A pod was down, and may have missed writes."))
     return scheduled
 
 

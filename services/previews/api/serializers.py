@@ -31,7 +31,7 @@ class PreviewSettingsIn(CopyOptionsIn):
     enabled = serializers.BooleanField(help_text="Turning previews off removes those that exist.")
     limit = serializers.IntegerField(min_value=1, max_value=50, default=5, help_text="Further pull requests wait.")
     hours = serializers.IntegerField(
-        min_value=1, max_value=2160, default=72, help_text="A preview is removed so long after its last commit."
+        min_value=1, max_value=2160, default=72, help_text="How long after its last commit a preview is removed."
     )
     token = serializers.RegexField(
         r"^[!-~]*$", max_length=500, required=False, allow_blank=True,

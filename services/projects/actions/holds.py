@@ -31,12 +31,12 @@ def accept_credentials(environment: Environment, user: User) -> Operation:
     accepted, starts = {}, []
     for app in apps:
         accepted[app.service.name] = copied_apps.unreplaced(app, copied_apps.variables_of(app.service))
-        starts += _start(app, user, "Start its held work")
+        starts += _start(app, user, "Start its paused workloads")
     if not starts:
         raise errors.nothing_held(environment.reference)
     organization = environment.project.organization
     write_audit(organization, user, "environment.accept_credentials", environment.subject, {"accepted": accepted})
-    return request_parent(environment, user, "deploy_environment", "Start the held work", starts)
+    return request_parent(environment, user, "deploy_environment", "Start the paused workloads", starts)
 
 
 def start_where_replaced() -> None:
@@ -49,7 +49,7 @@ def start_where_replaced() -> None:
             if copied_apps.unreplaced(app, copied_apps.variables_of(app.service)):
                 CopiedApp.objects.filter(pk=app.pk).update(checked_generation=app.service.generation)
             else:
-                _start(app, None, "Start its held work: it has its own credentials")
+                _start(app, None, "Start its paused workloads: it has its own credentials")
 
 
 def pass_on(original: Service, heir: Service, occasion: Occasion) -> None:

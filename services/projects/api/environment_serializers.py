@@ -50,7 +50,9 @@ class CopyOptionsIn(In):
     scrub = serializers.DictField(
         child=serializers.CharField(max_length=10_000),
         default=dict,
-        help_text="By service, a shell command that runs in its pod before others start. If it fails, the data goes.",
+        help_text=(
+            "By service, a shell command that runs in its pod before others start. If it fails, the data is deleted."
+        ),
     )
     share = _service_names("Services that are not copied. The copies use their originals.")
     secrets = serializers.BooleanField(default=True, help_text="Copy the secrets that people gave, such as API keys.")
@@ -93,7 +95,7 @@ class ServiceCopyOut(Out):
     is_queue = serializers.BooleanField(help_text="It gets its data only by `data_of`.")
     kept_variables = serializers.ListField(child=serializers.CharField(), help_text="The names of its source's.")
     credentials = serializers.ListField(
-        child=serializers.CharField(), help_text="Those of them that may open the source's accounts elsewhere."
+        child=serializers.CharField(), help_text="Those of them that may give access to the source's external accounts."
     )
     held = serializers.ListField(child=serializers.CharField(), help_text="What does not run because of them.")
     url = serializers.CharField(allow_blank=True)

@@ -62,7 +62,7 @@ class AcceptCredentials(ApiView):
         responses={202: OperationOut},
     )
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the operation that starts the workers and release commands which the copy holds back."""
+        """Return the operation that starts the workers and release commands that are paused in the copy."""
         environment = get_environment(request.user, id, to="change")
         self.read(EmptyIn)
         return self.accepted(OperationOut(holds.accept_credentials(environment, request.user)).data)

@@ -322,9 +322,9 @@ def _variable_notes(planned: VariablesPlan, held: held_work.HeldWork) -> Iterato
     if planned.own:
         yield f"It gets its own {', '.join(planned.own)}."
     if planned.credentials:
-        yield f"These may open the original's accounts elsewhere: {', '.join(planned.credentials)}."
+        yield f"These may give access to the original's external accounts: {', '.join(planned.credentials)}."
     if held:
-        yield f"Held back until those are replaced or accepted: {', '.join(held_work.titles(held))}."
+        yield f"Paused until those are replaced or accepted: {', '.join(held_work.titles(held))}."
 
 
 @dataclass(frozen=True)

@@ -92,7 +92,7 @@ class BackedUpServiceOut(Out):
 
 
 class DrillOut(Out):
-    """The last drill of each volume, as one: as old as the oldest, and failed if any has."""
+    """The last test restore of each volume, combined: as old as the oldest, and failed if any has."""
 
     at = serializers.DateTimeField()
     counted = serializers.CharField(allow_blank=True)
@@ -108,7 +108,7 @@ class BackupSummaryOut(Out):
     detail = serializers.CharField(allow_blank=True, help_text="What is wrong, or why they cannot be turned on.")
     last_at = serializers.DateTimeField(allow_null=True)
     can_restore = serializers.BooleanField(help_text="The backup storage has a backup of it.")
-    is_continuous = serializers.BooleanField(required=False, help_text="Any moment can be restored.")
+    is_continuous = serializers.BooleanField(required=False, help_text="Point-in-time recovery is supported.")
     note = serializers.CharField(required=False, allow_blank=True, help_text="What its backups leave out.")
     drill = DrillOut(allow_null=True)
 

@@ -64,7 +64,7 @@ def _step_towards(policy: Policy, service: Service, target: Target, now: datetim
         request = partial(request_procedure, user=None, name="backup")
         return Decision(now + SOON, f"Backing up before the update to {target}.", reason, request)
     if target.row and target.row.is_staged:
-        note = f"The {target} waits for its turn in the publisher's rollout."
+        note = f"The {target} waits for its turn in the provider's rollout."
         return Decision(now + IDLE, note, memory={"cleared": str(target.row.pk)})
     return Decision(now + SOON, f"Updating to {target}.", reason, partial(request_update, policy=policy, target=target))
 

@@ -68,7 +68,7 @@ class RolloutCauseOut(Out):
 
 
 class RolloutOut(Out):
-    """A rollout as its publisher sees it: counts and causes, without identifying any service."""
+    """A rollout as its provider sees it: counts and causes, without identifying any service."""
 
     id = serializers.UUIDField()
     package = serializers.CharField(source="package.name")
@@ -131,7 +131,7 @@ class ChooseUpdatesIn(In):
     window = UpdateWindowIn(default=None, allow_null=True)
     level = serializers.ChoiceField(
         choices=LEVELS, required=False,
-        help_text="`rollouts`: any version that the publisher rolls out. `patch`, `minor`: the newest such version of "
+        help_text="`rollouts`: any version that the provider rolls out. `patch`, `minor`: the newest such version of "
         "the package and of its server. When left out it stays as it is; at first it is `rollouts`.",
     )  # fmt: skip
     watch_minutes = serializers.IntegerField(
@@ -178,7 +178,7 @@ class ManagedUpdatesOut(Out):
 
     provider = serializers.CharField()
     window = UpdateWindowOut(allow_null=True)
-    needs_approval = serializers.BooleanField(help_text="Rollouts skip it, as its changes need a second person.")
+    needs_approval = serializers.BooleanField(help_text="Rollouts skip it, as its changes require approval.")
 
 
 class UpdatesOut(Out):

@@ -38,7 +38,7 @@ def with_kept(service: Service, request: Mapping[str, Any]) -> tuple[dict[str, A
         version = service.version
         lowered = _lowered_versions(service, Choice(version, plan, values, {}), ran)
     for refusal in lowered:
-        keep(refusal["path"], find(ran, refusal["path"]), "It cannot go back.")
+        keep(refusal["path"], find(ran, refusal["path"]), "It cannot be downgraded.")
     return {**request, "version": version, "values": values}, notes
 
 

@@ -115,7 +115,7 @@ def _bind(entry: ResolvedDocument, member: str, sources: Mapping[str, BindingSou
             if len(paths) != 1:
                 raise errors.ambiguous("", paths) if paths else errors.unknown("", "binding", fields)
             if is_named(spec.values, paths[0]):
-                raise InvalidDocument(f"The values set {paths[0]}, too. Remove one of both.")
+                raise InvalidDocument(f"The values set {paths[0]}, too. Remove one of the two.")
             missing = f"There is no service {name} on {target.cluster}, in the portal or in the files."
             source, accepted = sources[_nearest(name, sources, target, missing)], fields[paths[0]]
             secret = source.secret_in(target.namespace)

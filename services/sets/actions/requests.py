@@ -188,7 +188,9 @@ def _rehearse_pruning(applier: SetApplier, rows: Sequence[installed.Installed]) 
     try:
         rows = list(TopologicalSorter(users).static_order())
     except CycleError:
-        raise InvalidDocument("Services that have left the files use each other. Uninstall one by hand.") from None
+        raise InvalidDocument(
+            "Services that were removed from the files depend on each other. Uninstall one manually."
+        ) from None
     lines = []
     for row in rows:
         target = installed.target_of(row)
@@ -196,7 +198,7 @@ def _rehearse_pruning(applier: SetApplier, rows: Sequence[installed.Installed]) 
         try:
             line, operation = applier.prune(target, row)
         except UserFault as refusal:
-            refusal.detail = f"{row.name} has left the files and cannot be pruned. {refusal.detail}"
+            refusal.detail = f"{row.name} was removed from the files and cannot be pruned. {refusal.detail}"
             raise
         if operation:
             gone = [service.pk for service in installed.services_of(row).values()]

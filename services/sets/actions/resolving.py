@@ -81,7 +81,7 @@ class DocumentResolver:
             with document.locating_errors():
                 entry = self._resolve(document, {**defaults, **document.data}, rows)
                 if first := resolved.get(entry.target.key):
-                    raise InvalidDocument.of_field("name", f"{first.document.place('name')} describes this already.")
+                    raise InvalidDocument.of_field("name", f"{first.document.place('name')} already describes this.")
                 resolved[entry.target.key] = entry
         return resolved
 
@@ -171,7 +171,9 @@ class DocumentResolver:
                 raise errors.literal_secret(paths[0])
         policies = [_policy(number, policy) for number, policy in enumerate(settings.get("policies") or [])]
         if "version" in settings and "updates" in dict(policies):
-            raise InvalidDocument.of_field("version", "The policy for updates chooses the version. Remove one of both.")
+            raise InvalidDocument.of_field(
+                "version", "The policy for updates chooses the version. Remove one of the two."
+            )
         check_labels(labels := settings.get("labels") or {})
         is_protected = settings.get("deletionProtection", False)
         return ServiceSpec(values, secrets, policies, labels, is_protected, is_managed=settings.get("managed"))

@@ -51,7 +51,7 @@ class ServiceExport(ApiView):
 
     @extend_schema(operation_id="services_export", tags=["services"], parameters=[TO], responses=ExportOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the file with which the tool takes over the release unchanged; secrets are omitted and listed."""
+        """Return the file with which the tool adopts the release unchanged; secrets are omitted and listed."""
         service = access.get_service(request.user, id)
         tool = request.query_params.get("to", "")
         if not tool:

@@ -18,7 +18,7 @@ from services.sets.rules.targets import ACTIONS
 class SetFileIn(In):
     """A YAML file with any number of documents."""
 
-    name = serializers.CharField(max_length=500, help_text="For errors, and for the mark on its services.")
+    name = serializers.CharField(max_length=500, help_text="For errors, and to record the source of its services.")
     text = serializers.CharField(allow_blank=True, trim_whitespace=False)
 
 

@@ -39,7 +39,7 @@ _POLICY = {"type": "object", "required": ["kind"], "properties": {"kind": _text(
 _SETTINGS = {
     "values": _map("The package's values. A secret is {$env: NAME}, or {$secret: true} for the stored one."),
     "bindings": _map("The services that it uses, by the value that takes each: {database: orders}.", _REFERENCE),
-    "policies": _list("Schedules, scaling, disk growth, updates, healing and upkeep.", _POLICY),
+    "policies": _list("Schedules, scaling, storage autoscaling, updates, healing and scheduled maintenance.", _POLICY),
     "labels": _map("Labels in the portal.", {"type": "string"}),
     "deletionProtection": {"type": "boolean", "description": "Refuse every uninstall, also by pruning."},
     "managed": {"type": "boolean", "description": "Let its provider manage it. Without this key, nothing changes."},

@@ -11,7 +11,7 @@ IDLE_ACTIONS = ("keep", "none")
 TITLES = {
     "wait": "Wait for {}",
     "adopt": "Add {} to the set",
-    "prune": "Uninstall {} and keep its data",
+    "prune": "Uninstall {} and retain its data",
     "release": "Take {} out of the set and leave it running",
 }
 ALONE = ""  # in the place of a member's name, for a service outside of stacks

@@ -29,7 +29,7 @@ class RequestAdviceOut(Out):
 
 
 class RightSizingOut(Out):
-    """What the containers of a service should request. `detail` says what that rests on, or what is missing."""
+    """What the containers of a service should request. `detail` says what that is based on, or what is missing."""
 
     state = serializers.ChoiceField(choices=live.STATES)
     detail = serializers.CharField()

@@ -16,13 +16,13 @@ MARGIN, AFTER_KILL = 1.15, 1.2
 LOWER_AT, RAISE_AT = 0.7, 1.1  # of the request; between them a change is not worth a restart
 MIB = 2**20
 LEAST = {"cpu": 0.01, "memory": 32.0 * MIB}
-FITS = "It fits its use."
+FITS = "The request matches its usage."
 KILLED = "It ran out of memory and was killed."
 TOO_LITTLE_HISTORY = f"Advice needs {LEAST_HOURS} hours of history."
-SHARED_WITH_JOBS = "It is not lowered: the same value sizes jobs, whose use is not measured."
+SHARED_WITH_JOBS = "It is not lowered: the same value sizes jobs, whose usage is not measured."
 KILLED_EARLIER = f"It is not lowered: it ran out of memory in the last {DAYS} days."
 AUTOSCALED = "It is not lowered: the service is scaled by a percentage of this request."
-REFUSED = "The chart refuses the amount that its use suggests."
+REFUSED = "The chart refuses the amount that its usage suggests."
 
 
 @dataclass(frozen=True)
@@ -66,9 +66,9 @@ def advise(facts: RequestFacts) -> tuple[str | None, str]:
     if facts.used is None:
         return None, TOO_LITTLE_HISTORY
     if not facts.requested:
-        return _quantity(facts.resource, needed), "It requests none, so the cluster keeps none free for it."
+        return _quantity(facts.resource, needed), "It requests none, so the cluster reserves none for it."
     if facts.used * MARGIN > facts.requested * RAISE_AT:
-        return _quantity(facts.resource, needed), "Its use leaves no margin."
+        return _quantity(facts.resource, needed), "Its usage leaves no headroom."
     if quantities.number(_quantity(facts.resource, needed)) > facts.requested * LOWER_AT:
         return None, FITS
     if facts.floor:

@@ -26,12 +26,13 @@ class PromoteStandbyIn(In):
     """How a standby is promoted."""
 
     source_is_off = serializers.BooleanField(
-        default=False, help_text="Confirms that the source takes no writes. What the standby lacks is lost."
+        default=False,
+        help_text="Confirms that the source accepts no writes. Writes that the standby has not received are lost.",
     )
 
 
 class ReleaseFormerPrimaryIn(In):
-    """The confirmation that both services may take writes."""
+    """The confirmation that both services may accept writes."""
 
     confirm = serializers.CharField(max_length=53, help_text="The name of the service.")
 

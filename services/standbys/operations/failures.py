@@ -10,12 +10,12 @@ from anywhere.operations.errors import OperationFailed
 from services.core.models import Service
 from services.standbys.errors import named
 
-NOT_PROMOTED = "The standby has not taken over, and its source is as it was."
-STILL_FENCED = "The standby has not taken over. Its source refuses clients until the portal reaches its servers again."
-HALF_PROMOTED = "The source stays suspended, because the standby may already take writes."
+NOT_PROMOTED = "The standby was not promoted, and its source is unchanged."
+STILL_FENCED = "The standby was not promoted. Its source refuses clients until the portal reaches its servers again."
+HALF_PROMOTED = "The source stays suspended, because the standby may already accept writes."
 STOPS_LATER = "The former primary has not stopped yet. It is stopped as soon as its cluster allows."
 OTHER_SECRETS = "The source has other passwords than the standby. From now on those of the standby apply."
-AGAIN = {"action": "standby", "title": "Repeat the takeover", "detail": "Correct the cause first."}
+AGAIN = {"action": "standby", "title": "Retry the promotion", "detail": "Fix the cause first."}
 
 
 def unavailable(service: Service, why: str) -> OperationFailed:
@@ -32,7 +32,7 @@ def unreachable(service: Service, error: GatewayError) -> OperationFailed:
 
 def not_ready(service: Service, ready: int, wanted: int) -> OperationFailed:
     """Return the failure for servers that are missing."""
-    return unavailable(service, f"{ready} of its {wanted} servers are ready. Its Overview tab says why.")
+    return unavailable(service, f"{ready} of its {wanted} servers are ready. See its Overview tab for the reason.")
 
 
 def no_primary(source: Service) -> OperationFailed:

@@ -37,14 +37,14 @@ from services.standbys.operations import failures
 from services.standbys.operations.servers import Servers, reported, servers_of
 
 STEPS = (
-    ("catch-up", "Let the standby catch up"),
+    ("catch-up", "Wait for the standby to catch up"),
     ("fence", "Stop writes on the source"),
     ("verify", "Verify that the standby has the last commit"),
-    ("promote", "Let the standby take over"),
+    ("promote", "Promote the standby"),
     ("suspend", "Wait for the source to stop"),
     probe_step.STEP,
 )
-REOPEN_STEPS = (("resume", "Start the source"), ("unfence", "Admit its clients"), probe_step.STEP)
+REOPEN_STEPS = (("resume", "Start the source"), ("unfence", "Accept clients"), probe_step.STEP)
 ROUNDS, CLOSE_SECONDS = 5, 15  # catching up is repeated until it takes no longer than this
 STALLED_SECONDS = 180
 VERIFY_SECONDS = 45
@@ -236,7 +236,7 @@ def _request_change(run: Run) -> Operation:
     service, parent = standby.service, run.operation
     changes = _set_following(service, follows=False, source=standby.source)
     return start_operation(
-        service, parent.requested_by, "change", "Take over", {"parent_probes": True}, parent=parent, changes=changes
+        service, parent.requested_by, "change", "Promote", {"parent_probes": True}, parent=parent, changes=changes
     )
 
 

@@ -125,7 +125,9 @@ class Incidents(ApiView):
 
     @extend_schema(
         operation_id="incidents_list",
-        parameters=[OpenApiParameter("open", bool, description="`true`: only those that need the provider.")],
+        parameters=[
+            OpenApiParameter("open", bool, description="`true`: only those that need the provider's attention.")
+        ],
         responses=page_of(shapes.IncidentOut),
     )
     def get(self, request: ApiRequest, slug: str) -> Response:

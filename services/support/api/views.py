@@ -111,7 +111,7 @@ class ShownServiceOut(Out):
     events = serializers.SerializerMethodField()
 
     def get_reason(self, service: Any) -> str:
-        """Return the reason of its verdict."""
+        """Return the reason for its health status."""
         return without_quotes(service.reason)
 
     def get_kubernetes(self, service: Any) -> str:

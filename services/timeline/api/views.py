@@ -55,7 +55,7 @@ class LogCountsOut(Out):
     state = serializers.ChoiceField(choices=["ready", "no_lines", "unreachable"])
     detail = serializers.CharField()
     step = serializers.IntegerField(help_text="Interval between the points of `times`, in seconds.")
-    times = serializers.ListField(child=serializers.IntegerField(), help_text="In seconds since 1970.")
+    times = serializers.ListField(child=serializers.IntegerField(), help_text="In Unix time (seconds).")
     lines = serializers.ListField(child=serializers.IntegerField(allow_null=True))
     errors = serializers.ListField(child=serializers.IntegerField(allow_null=True))  # type: ignore[assignment]
     known_from = serializers.IntegerField(allow_null=True)

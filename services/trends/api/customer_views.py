@@ -16,7 +16,7 @@ from services.trends import customers
 
 
 class CustomerOut(Out):
-    """An organization that runs or ran a provider's packages. Simulated and scratch services are not counted."""
+    """An organization that runs or ran a provider's packages. Simulated and temporary services are not counted."""
 
     organization = serializers.CharField()
     organization_name = serializers.CharField()

@@ -34,23 +34,29 @@ class VerifyClusterIn(In):
     maven_mirror = serializers.RegexField(URL, max_length=300, required=False, help_text="The same for Maven Central.")
     version = serializers.CharField(max_length=60, required=False, help_text="Of one package; by default the newest.")
     conformance = serializers.BooleanField(
-        required=False, help_text="Run the conformance suite on the replicated plan of each of `packages`."
+        required=False, help_text="Run the conformance tests on the replicated plan of each of `packages`."
     )
     lose_node = serializers.BooleanField(
         required=False,
-        help_text="In the suite, a step names a node to turn off and later on again, and waits for that.",
+        help_text="In the conformance tests, a step names a node to turn off and later on again, and waits for that.",
     )
     publish = serializers.BooleanField(
-        required=False, help_text="Publish the suite's result with the version; for an owner of its provider."
+        required=False, help_text="Publish the conformance result with the version; for an owner of its provider."
     )
     soak = serializers.IntegerField(
         min_value=1,
         max_value=soaks.MOST_STEPS,
         required=False,
-        help_text="In place of the suite's checks, so many random transitions. With `lose_node`, also drains.",
+        help_text=(
+            "Run a soak test with this many random changes instead of the conformance tests. With `lose_node`, also"
+            " drains."
+        ),
     )
     seed = serializers.IntegerField(
-        min_value=0, max_value=soaks.MOST_SEED, required=False, help_text="Decides the soak's steps; by default random."
+        min_value=0,
+        max_value=soaks.MOST_SEED,
+        required=False,
+        help_text="The seed that determines the soak test's steps; by default random.",
     )
 
     def validate(self, attrs: dict[str, Any]) -> dict[str, Any]:
@@ -58,16 +64,16 @@ class VerifyClusterIn(In):
         for option in ("lose_node", "publish", "soak"):
             if attrs.get(option) and not attrs.get("conformance"):
                 raise serializers.ValidationError(
-                    {option: "It is an option of the conformance suite: add `conformance`."}
+                    {option: "It is an option of the conformance tests: add `conformance`."}
                 )
         if "seed" in attrs and "soak" not in attrs:
             raise serializers.ValidationError(
-                {"seed": "It is an option of a soak: add `soak` with its number of steps."}
+                {"seed": "It is an option of a soak test: add `soak` with its number of steps."}
             )
         if attrs.get("publish") and "soak" in attrs:
-            raise serializers.ValidationError({"publish": "A soak has no result for the catalogue."})
+            raise serializers.ValidationError({"publish": "A soak test has no result for the catalogue."})
         if attrs.get("conformance") and not attrs.get("packages"):
-            raise serializers.ValidationError({"packages": "Name the packages for the conformance suite."})
+            raise serializers.ValidationError({"packages": "Name the packages for the conformance tests."})
         if "version" in attrs and len(attrs.get("packages", ())) != 1:
             raise serializers.ValidationError({"version": "Name the one package whose version this is."})
         return attrs

@@ -23,8 +23,8 @@ class VerifyCluster(ApiView):
     def post(self, request: ApiRequest, id: UUID) -> Response:
         """Return the operation that installs, probes, backs up, restores and removes each package.
 
-        Its result has the `report`, also when it has failed. That of the suite also has `conformance`, with the
-        checks of each package, and that of a soak has `soak`, with the seed and the steps.
+        Its result has the `report`, also when it has failed. That of conformance tests also has `conformance`, with the
+        checks of each package, and that of a soak test has `soak`, with the seed and the steps.
         """
         cluster = get_cluster(request.user, id, to="change")
         body = self.read(VerifyClusterIn)

@@ -50,10 +50,10 @@ class Crash:
         alive = [one for one, end in zip(awaited, ends, strict=True) if not end]
         self.check.delete([(one["pod"], one["uid"], "") for one in alive])  # or they would end in a later check
         if server := next((one for one in alive if one["is_server"]), None):
-            return errors.not_killed(server["name"], "It went on running.")
+            return errors.not_killed(server["name"], "It kept running.")
         for one, end in zip(awaited, ends, strict=True):
             if one["is_server"] and one["is_first"] and end.get("exitCode") == 0:
-                return errors.not_killed(one["name"], "It has stopped in good order.")
+                return errors.not_killed(one["name"], "It shut down cleanly.")
         codes = [
             str(end.get("exitCode", "unknown")) for one, end in zip(awaited, ends, strict=True) if one["is_server"]
         ]

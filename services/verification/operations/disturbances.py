@@ -211,7 +211,7 @@ class Disturbances:
         def new() -> list[str]:
             return [name for name in self._active_rules() or () if name not in before]
 
-        if not (names := progress.until("noticed", new, ALERT_SECONDS, "Waiting until a rule notices")):
+        if not (names := progress.until("noticed", new, ALERT_SECONDS, "Waiting until an alert rule detects it")):
             raise errors.no_alert(ALERT_SECONDS, rule_states(self.service)["detail"])
         self.delete([victim])
         if not progress.until("cleared", lambda: not {*names} & {*new()}, RECOVERY_SECONDS, f"{names[0]} holds"):

@@ -63,7 +63,7 @@ class Soak(Suite):
 
     def heading(self) -> str:
         """Return the first line of the report."""
-        return f"{super().heading()}, soak with seed {self.seed}"
+        return f"{super().heading()}, soak test with seed {self.seed}"
 
     def conclude(self, lines: list[str]) -> None:
         """Save the steps for the operation."""

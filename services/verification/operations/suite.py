@@ -177,7 +177,7 @@ class Suite(Trial):
                 progress.save("unwritten", ledger.count_unwritten(stored, spans))
                 return None if problems[0] else ledger.figures(record, earlier, stored)
 
-            if not (found := progress.until("read", compared, READABLE_SECONDS, "Reading the ledger")):
+            if not (found := progress.until("read", compared, READABLE_SECONDS, "Reading the test client's data")):
                 raise errors.not_read(problems[0])
             if not found["lost"]:
                 self._confirm(check, found["pause_seconds"])
@@ -414,5 +414,5 @@ class Suite(Trial):
                 selector = f"{ledger.LABEL}={self.run.operation.pk}"
                 cluster_jobs.delete(gateways.kubernetes, self.run.input["namespace"], selector)
         except GatewayError as error:
-            self.run.log(f"The ledger's jobs were not deleted. {error.detail}", level="warning", step=step)
+            self.run.log(f"The test client's jobs were not deleted. {error.detail}", level="warning", step=step)
         return super()._remove(step)

@@ -21,7 +21,7 @@ TITLES = {
     "renew": "Renew the certificates",
     "restart": "Restart",
     "suspend": "Suspend and resume",
-    "restore": "Go on with a restored copy",
+    "restore": "Continue with a restored copy",
     "drain": "Drain a node",
     "inside": "Look for leftovers in the servers and the backup storage",
     "remove": "Remove",

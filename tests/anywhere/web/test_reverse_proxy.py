@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 from collections.abc import AsyncIterator
 from typing import Any
@@ -49,11 +50,17 @@ async def packed(request: web.Request) -> web.Response:
     return web.Response(body=b"\x1f\x8bnot touched", headers={"Content-Encoding": "gzip", "ETag": 'W/"1"'})
 
 
+async def slow(request: web.Request) -> web.Response:
+    await asyncio.sleep(1)
+    return web.Response()
+
+
 @pytest.fixture
 async def proxy() -> AsyncIterator[ReverseProxy]:
     application = web.Application()
     application.router.add_get("/moved", moved)
     application.router.add_get("/packed", packed)
+    application.router.add_get("/slow", slow)
     application.router.add_route("*", "/{rest:.*}", echo)
     server = TestServer(application)
     await server.start_server()
@@ -147,9 +154,20 @@ async def test_without_a_web_process_the_answer_says_when_to_try_again(monkeypat
     status, headers, body = await ask(alone, scope_of("/api/v1/account/"))
     problem = json.loads(body)
     assert (status, problem["code"]) == (502, "portal.web_unavailable")
+    assert problem["detail"].startswith("The web process is not running.")
     assert (b"retry-after", b"2") in headers and (b"content-type", b"application/problem+json") in headers
     assert alone._session is not None
     await alone._session.close()
+
+
+async def test_a_slow_web_process_is_reported_as_a_timeout(
+    proxy: ReverseProxy, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(module, "ANSWER_WITHIN", 0.05)
+    status, _, body = await ask(proxy, scope_of("/slow"))
+    problem = json.loads(body)
+    assert (status, problem["code"], problem["title"]) == (502, "portal.web_unavailable", "The request timed out")
+    assert "may still complete" in problem["detail"]
 
 
 async def test_event_streams_are_served_by_this_process(proxy: ReverseProxy) -> None:

@@ -60,7 +60,7 @@ def test_a_service_is_restored_with_its_password_from_the_same_folder(world, ser
     damaged = lost[1][:-8] + "A" * 8
     assert recover(world, *lost, damaged) == {
         "recovered": ["db"],
-        "left": ["A record is left out: its record is damaged."],
+        "left": ["A record is skipped: its record is damaged."],
     }
     assert recover(world, *lost) == {"recovered": ["db"], "left": []}
     newest = listed(world, service)["results"][0]

@@ -97,7 +97,7 @@ def test_a_change_of_the_source_outdates_the_request(company, how, change):
 @pytest.mark.parametrize("how", ["move", "copies", "standbys"])
 def test_another_cluster_under_the_same_name_outdates_the_request(company, how):
     request = send(company, how, company.db, company.staging)
-    assert "staging needs no second person" in shown(company, request)
+    assert "staging does not require approval" in shown(company, request)
     company.forget_inventories()
     assert company.bob.patch(f"/api/v1/clusters/{company.staging.pk}/", {"name": "former"}).status_code == 200
     Cluster.objects.filter(pk=company.add_cluster("own").pk).update(name="staging")

@@ -183,7 +183,7 @@ def test_a_log_that_is_not_archived_alerts_and_a_new_history_gets_a_base_backup(
     assert (look_after(service), problems()) == ([], ["status 403"])
     world.cell.answers["archive.sh"] = SimulatedResult(exit_code=archives.NEEDS_BACKUP)
     assert (look_after(service), problems()) == (["back_up succeeded"], [])
-    assert "is late" in problems(timedelta(days=2))[0]
+    assert "is overdue" in problems(timedelta(days=2))[0]
     world.cell.exit_code = 1
     assert (look_after(service), look_after(service)) == (["back_up failed"], [])
 

@@ -139,8 +139,8 @@ def test_a_warning_ends_with_its_setting(source, words, remedy):
     ("source", "words"),
     [
         (render(envVars=[{"fromGroup": "payments"}]), "takes variables from payments"),
-        ({**package(engines={"node": "20.x"}), ".nvmrc": "22"}, "asks for Node.js 20.x, and the plan takes 22"),
-        (package(engines={"node": "12"}), "asks for Node.js 12, and the plan takes 24"),
+        ({**package(engines={"node": "20.x"}), ".nvmrc": "22"}, "asks for Node.js 20.x, and the plan uses 22"),
+        (package(engines={"node": "12"}), "asks for Node.js 12, and the plan uses 24"),
         ({**package(engines={"node": "22.1.0"}), "yarn.lock": ""}, "Yarn refuses any other patch level"),
         ({"requirements.txt": "numpy==1.19.5"}, "Raise the pins."),
         ({"requirements.txt": "numpy==1.22.0"}, "--language-version 3.10"),
@@ -149,10 +149,10 @@ def test_a_warning_ends_with_its_setting(source, words, remedy):
         (render(healthCheckPath="/up?a=1,replicas=0"), r"(--set 'health.path=/up?a=1\,replicas=0')"),
         ({"requirements.txt": "psycopg", "main.py": "A = os.environ['PGHOST']"}, "--bind SERVICE"),
         ({**package(), ".nvmrc": "lts/iron"}, "asks for Node.js 20"),
-        ({**package(engines={"yarn": "4.x"}), "yarn.lock": ""}, "asks for yarn 4.x, and the plan takes yarn 1"),
+        ({**package(engines={"yarn": "4.x"}), "yarn.lock": ""}, "asks for yarn 4.x, and the plan uses yarn 1"),
         ({**PYTHON, ".python-version": "pypy3.10"}, "asks for Python pypy3.10"),
         ({"go.mod": "go 1.21", ".tool-versions": "golang 1.22.1"}, "asks for Go 1.22.1"),
-        ({"pom.xml": "", "mise.toml": '[tools]\njava = "temurin-17.0.2"'}, "asks for Java 17, and the plan takes 21"),
+        ({"pom.xml": "", "mise.toml": '[tools]\njava = "temurin-17.0.2"'}, "asks for Java 17, and the plan uses 21"),
         ({**package(scripts={"start": "npm run a", "a": "tsc && bun a.ts"}), "yarn.lock": ""}, "calls bun"),
         (package(scripts={"start": "nodemon a.js"}), "calls nodemon"),
         ({"go.mod": "", "Procfile": "web: go run ."}, "calls go"),
@@ -255,7 +255,7 @@ def test_the_plan_provides_what_is_asked_for(source, rows):
 )  # fmt: skip
 def test_a_version_that_the_installer_would_refuse_is_named_and_not_taken(source, language):
     assert shown(source)["Language"] == language
-    assert ["and the plan takes" in note for note in notes(source)] == [True]
+    assert ["and the plan uses" in note for note in notes(source)] == [True]
 
 
 def test_lock_files_do_not_use_up_what_the_portal_reads():

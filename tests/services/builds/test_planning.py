@@ -208,10 +208,10 @@ def test_the_line_that_makes_django_refuse_the_host_is_named(hosts, is_refused):
         ({"Aptfile": "ffmpeg"}, "Aptfile are not installed"),
         ({"Procfile.txt": "web: a"}, "Rename it"),
         ({"runtime.txt": "python-2.7.18"}, "asks for Python 2"),
-        ({"Dockerfile": "FROM python:3.12\nCOPY --chown=app:app . ."}, "Line 2 of Dockerfile gives files to"),
+        ({"Dockerfile": "FROM python:3.12\nCOPY --chown=app:app . ."}, "Line 2 of Dockerfile assigns files to"),
         ({"Dockerfile": "FROM python:3.12\nRUN useradd app\nCOPY --chown=app . ."}, ""),
         ({"go.mod": "module a", "examples/base/main.go": ""}, "--command '/app/bin/base ARGUMENTS'"),
-        ({"Dockerfile": "FROM python:slim"}, "Name a version, without slim"),
+        ({"Dockerfile": "FROM python:slim"}, "Pin a version, without slim"),
     ],
 )
 def test_a_common_mistake_is_named(source, words):

@@ -63,7 +63,7 @@ def test_each_kind_of_edit_is_shown_and_only_the_chosen_ones_are_reverted(shop, 
     assert [one["manager"] for one in web["metadata"]["managedFields"] if "f:image" in str(one)] == ["helm"]
     assert shop.practice.get(SECRET)["data"] == {"key": b64encode(PASSWORD.encode()).decode()}
     assert shop.drift() == ["data.mode of ConfigMap web was changed by kubectl-edit."]
-    assert "no difference" in ask(shop, token, "revert", 409, differences=[found["image"]["id"]])["detail"]
+    assert "no longer exists" in ask(shop, token, "revert", 409, differences=[found["image"]["id"]])["detail"]
 
 
 def test_a_kept_value_is_drift_again_when_it_changes_and_an_ignored_field_never_is(shop, token):

@@ -44,7 +44,7 @@ def test_by_default_a_deleted_object_is_restored_once_and_an_edit_is_told_once(s
     assert shop.after(seconds=31) == ["Restore 1 object"]
     shop.practice.call("DELETE", WEB)
     assert shop.after(minutes=15) == []
-    assert shop.policy.note == "It came back after its repair, so it is left alone. Deployment web was deleted."
+    assert shop.policy.note == "It recurred after its repair, so it is not repaired again. Deployment web was deleted."
 
 
 def test_a_repair_does_not_wait_for_a_daily_check_that_is_near(shop):

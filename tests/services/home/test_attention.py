@@ -127,7 +127,7 @@ def test_an_app_is_listed_under_its_broken_database(shop: Shop) -> None:
     found = {one["service"]["name"]: [other["name"] for other in one["affected"]] for one in shop.items()}
     assert found == {"db": ["api", "web"], "other": []}
     Service.objects.filter(name="db").update(verdict="healthy")
-    assert shop.titles() == ["api does not work", "other is degraded"]
+    assert shop.titles() == ["api has failed", "other is degraded"]
 
 
 def test_approvals_and_failing_backups_are_listed_while_they_last(shop: Shop) -> None:
@@ -160,7 +160,7 @@ def test_previews_and_the_sample_have_no_gaps_and_their_failures_name_the_enviro
     ]  # fmt: skip
     assert shop.items()[-1]["detail"].endswith(" of db.")
     Service.objects.filter(namespace__in=("production", "staging")).update(state="uninstalled")
-    assert shop.titles() == ["db does not work"]
+    assert shop.titles() == ["db has failed"]
 
 
 def test_the_first_steps_are_ticked_off_one_by_one_and_then_go_away(shop: Shop) -> None:
@@ -222,4 +222,4 @@ def test_home_takes_no_more_queries_for_more_projects_and_services(shop: Shop) -
     for name in ("second", "third", "fourth"):
         add_project(name)
     assert queries() == few
-    assert sorted(shop.titles()) == sorted(["db does not work", "worker: change failed", "db has no backups"] * 4)
+    assert sorted(shop.titles()) == sorted(["db has failed", "worker: change failed", "db has no backups"] * 4)

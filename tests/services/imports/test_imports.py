@@ -131,7 +131,7 @@ def test_a_failed_check_does_not_discard_what_an_earlier_copy_has_left(world, se
     world.cell.printed |= {"copy": (1, ["The disk is full."]), "discard": (1, ["No route."])}
     run(world, service, uri=URI)
     world.cell.printed["check"] = (1, ["blocker: Wrong password."])
-    assert run(world, service).error["kept"] == "The source and the service are as they were."
+    assert run(world, service).error["kept"] == "The source and the service are unchanged."
     assert world.cell.ran_verbs == ["check", "copy", "discard", "check"]
 
 

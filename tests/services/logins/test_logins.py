@@ -98,7 +98,7 @@ def test_an_app_that_does_not_restart_keeps_the_former_password_alive_except_aft
     team.git.apply(DB, WEB)
     db = service("db")
     Service.objects.filter(name="web").update(generation=99)
-    assert team.post(db, "users/rotate", name="app-web").error["kept"].startswith("The former password may still work")
+    assert team.post(db, "users/rotate", name="app-web").error["kept"].startswith("The old password may still work")
     assert db.values["logins"]["app-web"]["other"] == "closing"
     leaked = team.passwords(team.applied("db")[-1])
     assert team.post(db, "users/rotate", everything=True).state == "succeeded"

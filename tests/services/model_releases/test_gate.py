@@ -70,7 +70,7 @@ def test_a_second_person_cannot_be_avoided(gate: GatedService) -> None:
     gate.edit(promotion={"signOff": False})
     gate.release(2, 0.8)
     assert gate.post("approve", 2) == "approval.signed_already"
-    with pytest.raises(ChangeRefused, match="second person"):
+    with pytest.raises(ChangeRefused, match="requires approval by another member"):
         gate.edit(pip={"image": {"repository": "mine"}})
     assert gate.version(2).stage == "waiting"
     gate.post("approve", 2, gate.bob)

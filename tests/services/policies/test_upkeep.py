@@ -197,9 +197,9 @@ def test_an_overdue_run_needs_attention_until_somebody_completes_one(ring):
     policies.set_paused(ring.organization, None, ring.owner, True)
     assert ring.at(SUNDAY + timedelta(hours=23)) == attention() == []
     ring.now += timedelta(hours=1)
-    assert attention() == ["Upkeep of rows is overdue: Repair"]
+    assert attention() == ["Scheduled maintenance of rows is overdue: Repair"]
     ring.change()
-    assert attention() == ["Upkeep of rows is overdue: Repair"]
+    assert attention() == ["Scheduled maintenance of rows is overdue: Repair"]
     ring.by_person(request_procedure, ring.rows, "repair")
     ring.end_operations()
     policies.set_paused(ring.organization, None, ring.owner, False)

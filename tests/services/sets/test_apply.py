@@ -130,7 +130,7 @@ REFUSED = [
     (document("x", kind="Stack"), 3, "needs the kind Service"),
     ("- a\n", 1, "is a map"),
     (SET.replace("name: shop", "name: other"), 1, "set.yaml:1 has another Set"),
-    (DB + DB, 9, "a.yaml:4 describes this already"),
+    (DB + DB, 9, "a.yaml:4 already describes this"),
     (DB + document("x", "values:", "  note: a", "  replicas: 99"), 13, "values.replicas"),
     (document("x", "values:", "  auth: {password: hunter22}"), 7, "must not be in a file"),
     (document("x", "values: {url: 'postgres://a:hunter22@b/c'}"), 6, "must not be in a file"),
@@ -161,7 +161,7 @@ def test_pruning_keeps_data_and_touches_only_what_the_set_created(git):
     assert git.send(document("other", "namespace: other"))["code"] == "set.conflict"
     assert git.apply(DB, WEB, git.export("own"))["own"] == "adopt"
     assert git.apply() == {"db": "keep", "web": "keep", "own": "keep"}
-    assert "db has left the files" in git.send(WEB, prune=True)["detail"]
+    assert "db was removed from the files" in git.send(WEB, prune=True)["detail"]
     assert "--allow-empty" in git.send(prune=True)["detail"]
     assert "needs a set" in git.send(DB, header="", prune=True)["detail"]
     assert "no document" in git.send(header="", name="shop", prune=True)["detail"]

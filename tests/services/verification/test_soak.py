@@ -231,7 +231,7 @@ class TestRun:
     def test_a_soak_without_a_seed_tells_the_one_that_it_got(self, world):
         publish(world)
         operation = Operation.objects.get(pk=request(world, soak=3).json()["id"])
-        assert operation.summary == f"Soak with seed {operation.input['seed']}: Store"
+        assert operation.summary == f"Soak test with seed {operation.input['seed']}: Store"
 
     @pytest.mark.parametrize(
         ("body", "field"),

@@ -111,9 +111,7 @@ def test_a_flaw_fails_its_check(world, storage, flaw, failing, code):
     assert world.cell.applied[0]["auth"]["password"] not in str(parent.result)
 
 
-@pytest.mark.parametrize(
-    ("flaw", "why"), [("graceful", "It has stopped in good order."), ("immortal", "It went on running.")]
-)
+@pytest.mark.parametrize(("flaw", "why"), [("graceful", "It shut down cleanly."), ("immortal", "It kept running.")])
 def test_a_server_that_has_not_crashed_is_no_pass(world, flaw, why):
     publish(world)
     world.cell.flaws = {flaw}

@@ -33,7 +33,7 @@ class PortalPersonOut(AllowanceHolderOut):
     name = serializers.CharField()
     is_active = serializers.BooleanField()
     is_administrator = serializers.BooleanField(source="is_staff")
-    is_address_confirmed = serializers.BooleanField(help_text="False if only an organization vouches for the address.")
+    is_address_confirmed = serializers.BooleanField(help_text="False if only an organization has verified the address.")
     last_signed_in_at = serializers.DateTimeField(source="last_login", allow_null=True)
     organizations = OwnOrganizationOut(source="memberships", many=True)
 

@@ -22,7 +22,7 @@ class OrganizationOut(Out):
     name = serializers.CharField()
     role = serializers.SerializerMethodField()
     consoles = serializers.ChoiceField(choices=ConsoleUsers.choices)
-    needs_second_person = serializers.BooleanField(help_text="Whether an approval takes two people.")
+    needs_second_person = serializers.BooleanField(help_text="Whether an approval must come from another member.")
     created_at = serializers.DateTimeField()
 
     def get_role(self, organization: Organization) -> str:

@@ -72,7 +72,7 @@ class ChannelDetail(ApiView):
 
     @extend_schema(operation_id="channels_delete", responses={204: None})
     def delete(self, request: ApiRequest, id: UUID) -> Response:
-        """Delete the channel and its pending notices."""
+        """Delete the channel and its pending notifications."""
         actions.delete_channel(access.get_channel(request.user, id, to="own"), request.user)
         return Response(status=204)
 

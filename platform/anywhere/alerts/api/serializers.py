@@ -94,7 +94,7 @@ class AlertOut(Out):
 
 
 class NoticeChannelOut(AlertSubjectOut):
-    """The channel of a notice."""
+    """The channel of a notification."""
 
     kind = serializers.ChoiceField(choices=ChannelKind.choices)
 
@@ -111,7 +111,7 @@ class NoticeOut(Out):
 
 
 class AlertDetailOut(AlertOut):
-    """An alert with its notices."""
+    """An alert with its notifications."""
 
     notices = serializers.SerializerMethodField()
 

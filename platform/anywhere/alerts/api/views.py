@@ -72,7 +72,7 @@ class _OneAlert(ApiView):
     """Base class of the views that return one alert."""
 
     def show_alert(self, alert: Alert) -> Response:
-        """Return the alert with its notices."""
+        """Return the alert with its notifications."""
         return self.show(shapes.AlertDetailOut, alert, mutes=list(selectors.mutes(alert.organization)))
 
 
@@ -81,7 +81,7 @@ class AlertDetail(_OneAlert):
 
     @extend_schema(operation_id="alerts_show", responses=shapes.AlertDetailOut)
     def get(self, request: ApiRequest, id: UUID) -> Response:
-        """Return the alert with its notices."""
+        """Return the alert with its notifications."""
         return self.show_alert(access.get_alert(request.user, id))
 
 
@@ -107,7 +107,7 @@ class Mutes(ApiView):
 
     @extend_schema(operation_id="mutes_create", request=shapes.MuteIn, responses={201: shapes.MuteOut})
     def post(self, request: ApiRequest, org: str) -> Response:
-        """Create a mute: matching alerts send no notices until it ends."""
+        """Create a mute: matching alerts send no notifications until it ends."""
         organization = organizations.get_organization(request.user, org, to="operate")
         return self.show(shapes.MuteOut, actions.mute(organization, request.user, **self.read(shapes.MuteIn)), 201)
 

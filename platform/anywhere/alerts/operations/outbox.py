@@ -52,7 +52,7 @@ CLAIM = timedelta(seconds=60)  # longer than any sender takes
 FIRST_RETRY, LONGEST_RETRY = timedelta(seconds=30), timedelta(minutes=30)
 GIVE_UP = timedelta(days=1)
 FAULTY_ATTEMPTS = 5  # for a message that fails with an internal error; then the next message is sent
-UNREADABLE = "The portal has lost the key of this channel's secrets. Enter them again."
+UNREADABLE = "The key that encrypted this channel's secrets is missing. Enter them again."
 FOLLOW_UP_EVENTS = (Event.RESOLVED, Event.REMINDER)
 ESCALATING = (ChannelKind.PAGERDUTY, ChannelKind.ALERTMANAGER)  # these receivers decide whom to page by severity
 AlertEvents = Sequence[tuple[Alert, str]]
@@ -226,7 +226,9 @@ def deliver(notice: Notice, now: datetime | None = None) -> bool:
         return _failed(notice, error, now or timezone.now())
     except Exception as error:  # an internal error: recorded like any other failure, or nobody would notice it
         logger.exception("notice.fault", extra={"channel": str(channel.pk), "kind": channel.kind})
-        reason = f"The portal could not build this message ({type(error).__name__}). The log of its workers has more."
+        reason = (
+            f"The portal could not build this notification ({type(error).__name__}). See its workers' logs for details."
+        )
         fault = NotDelivered(reason, retryable=notice.attempts < FAULTY_ATTEMPTS)
         return _failed(notice, fault, now or timezone.now())
     now = now or timezone.now()
@@ -299,7 +301,7 @@ def send_test(channel: Channel) -> None:
     url = _address(channel.organization, "inbox")
     entry = MessageEntry(
         str(uuid4()), messages.TEST, Severity.INFO, "portal", "test", f"Test of the channel {channel.name}",
-        "Messages about alerts will arrive here.", "", url, "", "", "", (), 0, now,
+        "Alert notifications will arrive here.", "", url, "", "", "", (), 0, now,
     )  # fmt: skip
     _send(channel, str(uuid4()), Message(channel.organization.name, url, (entry,), now))
     _record_delivery(channel, timezone.now())

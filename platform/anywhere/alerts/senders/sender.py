@@ -42,7 +42,7 @@ def text_of(limit: int) -> Callable[[Any], str]:
 
     def read(value: Any) -> str:
         if not isinstance(value, str) or not value.strip():
-            raise ValueError("Enter a text.")
+            raise ValueError("Enter a value.")
         if len(value) > limit or not value.isprintable():
             raise ValueError(f"This has to be one line of at most {limit} characters.")
         return value.strip()

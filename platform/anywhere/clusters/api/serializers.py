@@ -35,7 +35,7 @@ def is_namespace(value: str) -> None:
     if value and not _NAMESPACE.match(value):
         raise serializers.ValidationError("A namespace has lower-case letters, digits and dashes, at most 63.")
     if value in FORBIDDEN_NAMESPACES:
-        raise serializers.ValidationError("This namespace belongs to the cluster itself. Choose another.")
+        raise serializers.ValidationError("This is a system namespace. Choose another.")
 
 
 class KubeconfigIn(In):
@@ -411,10 +411,14 @@ class InventoryOut(Out):
     observed_at = serializers.DateTimeField()
     version = serializers.CharField()
     platform = serializers.CharField(allow_blank=True)
-    dns_domain = serializers.CharField(default="", allow_blank=True, help_text="Empty if the cluster does not tell.")
-    ip_family = serializers.CharField(default="", allow_blank=True, help_text="Of Services: IPv4, IPv6, or empty.")
+    dns_domain = serializers.CharField(
+        default="", allow_blank=True, help_text="Empty if the cluster does not report it."
+    )
+    ip_family = serializers.CharField(
+        default="", allow_blank=True, help_text="The IP family of Services: IPv4, IPv6, or empty."
+    )
     openshift = serializers.BooleanField(default=False)
-    selinux = serializers.BooleanField(default=False, help_text="The system of a node comes with SELinux.")
+    selinux = serializers.BooleanField(default=False, help_text="A node's operating system includes SELinux.")
     nodes = NodeOut(many=True)
     totals = TotalsOut(allow_null=True)
     largest_pod = LargestPodOut(allow_null=True)
@@ -483,15 +487,15 @@ class ClusterOut(Out):
     is_practice = serializers.BooleanField()
     has_simulated_storage = serializers.BooleanField(required=False, help_text="Its backups need no bucket.")
     is_guest = serializers.SerializerMethodField()
-    needs_approval = serializers.BooleanField(help_text="Whether changes and credentials need a second person.")
+    needs_approval = serializers.BooleanField(help_text="Whether changes and access to credentials require approval.")
     server_host = serializers.SerializerMethodField()
     state = serializers.ChoiceField(choices=[one.value for one in ClusterState if one != ClusterState.REMOVED])
     access = serializers.SerializerMethodField()
     reachability = serializers.SerializerMethodField()
     credential = serializers.SerializerMethodField()
     insecure_tls = serializers.BooleanField(source="insecure_skip_tls_verify")
-    log_link = serializers.CharField(help_text="The address of an outside log store, with placeholders.")
-    app_domain = serializers.CharField(allow_blank=True, help_text="The domain below which new apps get their names.")
+    log_link = serializers.CharField(help_text="The URL of an external log store, with placeholders.")
+    app_domain = serializers.CharField(allow_blank=True, help_text="The base domain of new apps' host names.")
     app_issuer = serializers.CharField(allow_blank=True, help_text="The ClusterIssuer of their certificates.")
     dns_domain = serializers.CharField(allow_blank=True, help_text="Overrides the DNS domain of the inventory.")
     image_mirror = serializers.CharField(allow_blank=True, help_text="The registry from which new services pull.")

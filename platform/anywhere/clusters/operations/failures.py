@@ -30,7 +30,7 @@ _ADVICE = {
 def connection_failure(error: GatewayError, server: str) -> OperationFailed:
     """Return the failure for an error of the first contact with a cluster."""
     host = urlsplit(server).netloc
-    advice = _ADVICE.get(error.code, "Correct the cause, then upload the kubeconfig again.")
+    advice = _ADVICE.get(error.code, "Fix the cause, then upload the kubeconfig again.")
     return OperationFailed(
         f"{host}: {error.detail.rstrip('.')}. {advice}",
         code=error.code,
@@ -44,11 +44,11 @@ def connection_failure(error: GatewayError, server: str) -> OperationFailed:
 def other_cluster(name: str) -> OperationFailed:
     """Return the failure for a new credential that belongs to a different cluster."""
     return OperationFailed(
-        f"The kubeconfig is for another cluster than {name}, and the services of {name} are not there.",
+        f"The kubeconfig is for a different cluster than {name}, and the services of {name} are not there.",
         code="cluster.other_cluster",
         title="This is a different cluster",
         kept="The current credential was kept.",
-        next=[{"action": "register", "title": "Connect it", "detail": "Connect it as a cluster of its own."}],
+        next=[{"action": "register", "title": "Connect it", "detail": "Connect it as a separate cluster."}],
     )
 
 

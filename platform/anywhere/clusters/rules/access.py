@@ -115,16 +115,16 @@ _NAMESPACED = (
         ("",),
         ("pods/portforward",),
         ("get", "create"),
-        "Port forwarding opens services' web pages in the browser, and databases on a local port, without a "
-        "kubeconfig. Kubernetes requires both verbs.",
-        "Pages of services do not open, apps are not probed, and ports are not forwarded.",
+        "Port forwarding opens services' web UIs in the browser, and databases on a local port, without a kubeconfig."
+        " Kubernetes requires both verbs.",
+        "Web UIs of services do not open, apps are not probed, and ports are not forwarded.",
     ),
     AccessRule(
         ("",),
         ("services/proxy",),
         ("get", "create"),
-        "Plots and alerts come from Prometheus in the cluster, queried through the API server. Other Services "
-        "are queried by port forwarding; create is for queries too long for a URL.",
+        "Graphs and alerts come from Prometheus in the cluster, queried through the API server. Other Services are"
+        " queried by port forwarding; create is for queries too long for a URL.",
         resource_names=PROMETHEUS,
     ),
     AccessRule(
@@ -149,7 +149,8 @@ _NAMESPACED = (
     _rule_for(
         ("PersistentVolumeClaim",),
         WRITE,
-        "Data is stored in claims; they are expanded on request, and deleted only when you type the service's name.",
+        "Data is stored in PersistentVolumeClaims; they are expanded on request, and deleted only when you type the"
+        " service's name.",
         "Services that keep data cannot be installed.",
     ),
     _rule_for(
@@ -192,8 +193,8 @@ _NAMESPACED = (
     _rule_for(
         ("ResourceQuota", "LimitRange", "Endpoints"),
         READ,
-        "Before an install, quotas and limits tell whether it fits.",
-        "Quotas are noticed only when an install runs into them.",
+        "Before an install, quotas and limits show whether the service fits.",
+        "Quotas are detected only when an install exceeds them.",
     ),
     _rule_for(("EndpointSlice",), READ, "They show which pods back a Service."),
     _rule_for(("ControllerRevision",), READ, "They show the progress of a StatefulSet's update."),
@@ -210,7 +211,7 @@ _CLUSTER_WIDE = (
     _rule_for(
         ("Namespace",),
         (*READ, "create"),
-        "Services get namespaces of their own; namespace labels show what is allowed in them.",
+        "Services get their own namespaces; namespace labels show what is allowed in them.",
         ONE_NAMESPACE,
     ),
     _rule_for(
@@ -222,7 +223,7 @@ _CLUSTER_WIDE = (
     _rule_for(
         ("StorageClass", "CSIDriver", "VolumeAttachment"),
         READ,
-        "You choose the storage class from a list, and growing a volume is offered only where it works.",
+        "You choose the storage class from a list, and volume expansion is offered only where it works.",
         "Storage classes cannot be listed: type their names, or leave the cluster's default.",
     ),
     _rule_for(
@@ -242,7 +243,7 @@ _CLUSTER_WIDE = (
         ("gateway.networking.k8s.io",),
         ("gateways",),
         READ,
-        "You share a service through a Gateway of the cluster, at the address that it has.",
+        "You can expose a service through a Gateway of the cluster, at the Gateway's address.",
         "Gateways cannot be listed: type their names.",
     ),
     _rule_for(

@@ -56,9 +56,9 @@ def read_authority(text: str, path: str, now: datetime) -> Authority:
     """Parse CA certificates from PEM; raise KubeconfigRefused for private keys and broken or expired certificates."""
     blocks = _blocks(text, path)
     if any("PRIVATE KEY" in kind for kind, _ in blocks):
-        raise _refused("key_in_ca", f"{path} holds a private key. Only CA certificates belong there.", path)
+        raise _refused("key_in_ca", f"{path} contains a private key. Only CA certificates belong there.", path)
     if len(blocks) > MAX_CA_CERTIFICATES:
-        raise _refused("extra_pem", f"{path} holds more than {MAX_CA_CERTIFICATES} certificates.", path)
+        raise _refused("extra_pem", f"{path} contains more than {MAX_CA_CERTIFICATES} certificates.", path)
     certificates = _certificates(blocks, path)
     for certificate in certificates:
         _check_strength(certificate.public_key(), path)
@@ -105,7 +105,7 @@ def read_client(certificate_text: str, key_text: str, path: str, now: datetime) 
 def _blocks(text: str, path: str) -> Sequence[tuple[str, str]]:
     blocks = [(match.group(1), match.group(0)) for match in _BLOCK.finditer(text)]
     if not blocks:
-        raise _refused("bad_pem", f"{path} holds no PEM block.", path)
+        raise _refused("bad_pem", f"{path} contains no PEM block.", path)
     return blocks
 
 
@@ -116,14 +116,14 @@ def _certificates(blocks: Sequence[tuple[str, str]], path: str) -> list[x509.Cer
     except ValueError:
         raise _refused("bad_certificate", f"A certificate in {path} cannot be read.", path) from None
     if not found:
-        raise _refused("bad_pem", f"{path} holds no certificate.", path)
+        raise _refused("bad_pem", f"{path} contains no certificate.", path)
     return found
 
 
 def _key(text: str, path: str) -> serialization.SSHCertPrivateKeyTypes:
     blocks = [(kind, block) for kind, block in _blocks(text, path) if kind.endswith("PRIVATE KEY")]
     if not blocks:
-        raise _refused("bad_pem", f"{path} holds no private key.", path)
+        raise _refused("bad_pem", f"{path} contains no private key.", path)
     if "ENCRYPTED" in blocks[0][0] or "ENCRYPTED" in blocks[0][1].split("\n\n", 1)[0]:
         raise _refused("encrypted_key", f"The key in {path} is encrypted. Store it without a passphrase.", path)
     try:

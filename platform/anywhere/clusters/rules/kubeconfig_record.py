@@ -16,7 +16,9 @@ from anywhere.clusters.rules import certificates
 from anywhere.clusters.rules.findings import Finding
 from anywhere.lib.addresses import AddressPolicy, ServerAddress, canonical_host, parse_server
 
-JOIN_HINT = "Run one command where kubectl works instead: anywhere clusters join NAME --run."
+JOIN_HINT = (
+    "Instead, choose “Run one command where kubectl works” in the browser, or run: anywhere clusters join NAME --run."
+)
 MAX_TOKEN = 16 * 1024
 TOKEN_HINT = (
     "Make a kubeconfig with a token instead: kubectl -n kube-system create serviceaccount anywhere-setup; "
@@ -120,11 +122,15 @@ def record(
 def _refuse_user(user: Mapping[str, Any]) -> None:
     if user.get("exec") is not None:
         raise refuse(
-            "exec_not_allowed", f"The kubeconfig runs a program to sign in. It is not run. {JOIN_HINT}", "exec"
+            "exec_not_allowed",
+            f"The kubeconfig uses an exec credential plugin, which the portal does not run. {JOIN_HINT}",
+            "exec",
         )
     if user.get("auth-provider") is not None:
         raise refuse(
-            "auth_provider_not_allowed", f"The kubeconfig signs in by an auth-provider. {JOIN_HINT}", "auth-provider"
+            "auth_provider_not_allowed",
+            f"The kubeconfig uses an auth-provider, which is not supported. {JOIN_HINT}",
+            "auth-provider",
         )
     if user.get("username") or user.get("password"):
         raise refuse("password_not_allowed", "A user name with a password is not accepted. " + TOKEN_HINT, "password")
@@ -167,7 +173,7 @@ def _check_insecure(allowed: bool, ca_text: str) -> None:
     if ca_text:
         raise refuse(
             "ambiguous_credential",
-            "insecure-skip-tls-verify and certificate-authority-data exclude each other. Remove the former.",
+            "insecure-skip-tls-verify and certificate-authority-data are mutually exclusive. Remove the former.",
             "insecure-skip-tls-verify",
         )
 
@@ -247,7 +253,7 @@ def _findings(
             Finding(
                 "note",
                 "kubeconfig.public_ca",
-                "The cluster's certificate is checked against the public authorities",
+                "The cluster's certificate is checked against public certificate authorities",
                 "The kubeconfig contains no CA.",
             )
         )

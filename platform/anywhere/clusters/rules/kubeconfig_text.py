@@ -93,7 +93,7 @@ def _clean(text: str) -> str:
         read = "" if line.isprintable() else _COMMENT.split(line, maxsplit=1)[0]
         odd = next((c for c in read if c != "\t" and unicodedata.category(c) in {"Cc", "Cf", "Cs"}), None)
         if odd is not None:
-            raise refuse("characters", f"Line {number} holds the invisible character U+{ord(odd):04X}. Delete it.")
+            raise refuse("characters", f"Line {number} contains the invisible character U+{ord(odd):04X}. Delete it.")
     if not plain.strip():
         raise refuse("not_a_kubeconfig", "The text is empty.")
     return plain

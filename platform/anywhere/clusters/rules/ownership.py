@@ -7,7 +7,7 @@ from typing import Any
 
 from anywhere.clusters.rules.access import LABELS, REGISTRATION
 
-OTHER_REGISTRATION = "another connection has taken it over"
+OTHER_REGISTRATION = "another connection now owns it"
 CREATED_AGAIN = "the object that now has this name was not created by this connection"
 
 

@@ -18,8 +18,8 @@ WHY = {
     "image.pull_denied": "Add a pull secret for this registry to the cluster, or choose a public image.",
     "image.registry_unreachable": "The nodes get no answer from it. Check that they may reach it, or choose another.",
     "image.rate_limited": (
-        "The nodes retry by themselves, but the limit can last hours. Add a pull secret for this registry, "
-        "which raises it, or pull from a mirror."
+        "The nodes retry automatically, but the limit can last hours. Add a pull secret for this registry, which"
+        " raises it, or pull from a mirror."
     ),
     "image.never_pulled": "Let the nodes pull images, or put this one on them.",
 }

@@ -96,7 +96,7 @@ def phrase(obj: Raw) -> str:
             return f"running {text_at(status, 'name')} first"
     waiting = [text_at(s, "state", "waiting", "reason") for s in _statuses(obj, "containerStatuses")]
     if "ContainerCreating" in waiting or not waiting:
-        return "downloading the image"
+        return "pulling the image"
     if "PodInitializing" in waiting:
         return "getting ready to start"
     if any(value_at(s, "state", "running") is not None for s in _statuses(obj, "containerStatuses")):
@@ -129,7 +129,7 @@ def cause(obj: Raw, now: datetime | None = None) -> Cause | None:
 
 def node_lost(obj: Raw) -> Cause:
     """Return the cause for a pod whose node does not answer."""
-    title = f"Node {text_at(obj, 'spec', 'nodeName')} of {name_of(obj)} does not answer"
+    title = f"Node {text_at(obj, 'spec', 'nodeName')} of {name_of(obj)} is unreachable"
     return _about(obj, {}, NODE_LOST, title, "", whose="cluster", next=(WAIT,), rank=8)
 
 

@@ -63,6 +63,6 @@ def disruption_budget(obj: Raw, now: datetime | None = None) -> Health:
     for entry in mappings_at(obj, "status", "conditions"):
         if text_at(entry, "status") == "False" and text_at(entry, "reason") != "InsufficientPods":
             if _is_new(entry, now):
-                return Health(PROGRESSING, "budget.starting", "The budget has not found its pods yet.")
+                return Health(PROGRESSING, "budget.starting", "The disruption budget has not found its pods yet.")
             return Health(DEGRADED, "budget.failed", sentence(text_at(entry, "message")))
     return Health(HEALTHY)

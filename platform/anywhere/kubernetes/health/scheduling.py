@@ -14,7 +14,7 @@ GRACE_SECONDS = 8.0
 MAINTENANCE = "placement.maintenance"  # a pod waits for a drained node, and others of its workload serve
 MAINTENANCE_SECONDS = 600.0  # how long a drained node may stay away before that is a problem
 CORDONED = "were unschedulable"
-CHANGE = {"action": "change", "title": "Ask for less", "detail": "Choose a smaller plan or lower requests."}
+CHANGE = {"action": "change", "title": "Request fewer resources", "detail": "Choose a smaller plan or lower requests."}
 RETRY = {"action": "retry", "title": "Retry", "detail": "After the cluster has free capacity."}
 
 _NODES = re.compile(r"\b(\d+)/(\d+) nodes? (?:are|is) available")

@@ -26,9 +26,9 @@ def claim(obj: Raw, now: datetime | None = None) -> Health:
     if phase != "Bound":
         return Health(UNKNOWN, "storage.claim_unknown", "The cluster does not say whether the claim has a volume.")
     if why := cannot_grow(obj):
-        return Health(DEGRADED, "storage.cannot_grow", sentence(f"The volume does not grow: {why}"))
+        return Health(DEGRADED, "storage.cannot_grow", sentence(f"The volume cannot be expanded: {why}"))
     if is_growing(obj):
-        return Health(PROGRESSING, "storage.resizing", "The volume is being enlarged.")
+        return Health(PROGRESSING, "storage.resizing", "The volume is being expanded.")
     return Health(HEALTHY)
 
 

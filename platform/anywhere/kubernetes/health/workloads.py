@@ -105,7 +105,7 @@ def stateful_set(obj: Raw, now: datetime | None = None) -> Health:
         return _progressing(seen, _awaited(seen))
     if number_at(obj, "status", "replicas") > seen.desired:
         more = plural(number_at(obj, "status", "replicas") - seen.desired, "pod")
-        return _progressing(seen, f"{more} more than wanted still to stop")
+        return _progressing(seen, f"{more} more than desired still to stop")
     if text_at(obj, "spec", "updateStrategy", "type") == "OnDelete":
         return Health(HEALTHY)
     updated = number_at(obj, "status", "updatedReplicas")

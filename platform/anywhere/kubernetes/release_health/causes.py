@@ -36,7 +36,7 @@ from anywhere.kubernetes.release_health.workload_pods import (
 from anywhere.lib.times import parse_time
 
 TOLERATED_RESTARTS_WITH_OTHERS = 5  # restarts granted while another part of the release is still coming up
-ROLLBACK = {"action": "rollback", "title": "Roll back", "detail": "To the revision that worked."}
+ROLLBACK = {"action": "rollback", "title": "Roll back", "detail": "Return to the last working revision."}
 _NAMED_SET = re.compile(r'replica ?set "([^"]+)"', re.IGNORECASE)
 _CRASHES = frozenset({"container.exited", "container.out_of_memory"})
 

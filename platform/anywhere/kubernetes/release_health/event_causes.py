@@ -76,16 +76,20 @@ def refused_pods(message: str, kind: str, name: str, namespace: str = "") -> Cau
         title = f"The quota {quota[1]} is exceeded: requested {quota[2]}, used {quota[3]}, limit {quota[4]}"
         return _cause("quota.exceeded", shorten(title, 300), text, "yours", 5, base)
     if "exceeded quota" in message or "failed quota" in message:
-        return _cause("quota.exceeded", "The namespace's quota refuses the pods", text, "yours", 5, base)
+        return _cause("quota.exceeded", "The namespace's quota rejects the pods", text, "yours", 5, base)
     if "violates PodSecurity" in message:
-        return _cause("policy.pod_security", "The namespace's Pod Security refuses the pods", text, "package", 5, base)
+        return _cause(
+            "policy.pod_security", "The namespace's Pod Security level rejects the pods", text, "package", 5, base
+        )
     if "limitrange" in message.lower() or "maximum" in message and "usage per" in message:
-        return _cause("policy.limit_range", "The namespace's limits refuse the pods", text, "yours", 5, base)
+        return _cause("policy.limit_range", "The namespace's LimitRange rejects the pods", text, "yours", 5, base)
     if "failed calling webhook" in message:
         title = "An admission webhook that the cluster calls before it creates pods does not respond"
         return _cause("policy.webhook_away", title, text, "cluster", 5, base | {"certain": False, "next": (RETRY,)})
     if "denied the request" in message or "admission webhook" in message:
-        return _cause("policy.admission_refused", "A policy of the cluster refuses the pods", text, "cluster", 5, base)
+        return _cause(
+            "policy.admission_refused", "An admission policy of the cluster rejects the pods", text, "cluster", 5, base
+        )
     if "serviceaccount" in message and "not found" in message:
         return _cause(
             "workload.no_service_account", "The pods' service account does not exist", text, "package", 6, base
@@ -161,7 +165,7 @@ def of_growth(events: Sequence[Raw], claim: Raw, now: datetime | None) -> Cause 
     base: dict[str, Any] = {"kind": "PersistentVolumeClaim", "name": name, "message": text, "next": (RETRY,)}
     base |= {"namespace": text_at(claim, "metadata", "namespace"), "reason": "VolumeResizeFailed"}
     certain = bool(storage.cannot_grow(claim)) or tries >= 3
-    title = f"The volume of claim {name} does not grow"
+    title = f"The volume of claim {name} cannot be expanded"
     return _cause("storage.cannot_grow", title, text, "cluster", 19, base | {"certain": certain})
 
 

@@ -44,6 +44,6 @@ def require_match(address: str, if_match: str, read_etag: Callable[[], str | Non
     lock_until_commit(address)
     etag = read_etag()
     if etag is None:
-        raise ChangedMeanwhile("Nothing was done. This address has no ETag: send the request without If-Match.")
+        raise ChangedMeanwhile("Nothing was done. This resource has no ETag: send the request without If-Match.")
     if etag.removeprefix("W/") not in named:
         raise ChangedMeanwhile(f"Nothing was done. Read {address} again, and send its ETag as If-Match.")

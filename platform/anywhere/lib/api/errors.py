@@ -61,7 +61,7 @@ def _of_framework(exc: exceptions.APIException) -> AppError:
         kind = CsrfFailed if str(exc.detail).startswith("CSRF") else ForbiddenFault
         return kind(str(exc.detail))
     if isinstance(exc, exceptions.NotFound):
-        return NotFoundFault("There is nothing at this address, or it is not yours.")
+        return NotFoundFault("This resource does not exist, or you do not have access to it.")
     if isinstance(exc, exceptions.Throttled):
         wait = max(1, int(getattr(exc, "wait", None) or 1))
         return TooManyRequests(f"Wait {wait} s, then retry.", retry_after=wait)
@@ -85,7 +85,7 @@ def as_app_error(exc: Exception) -> AppError:
     if isinstance(exc, exceptions.APIException):
         return _of_framework(exc)
     if isinstance(exc, Http404):
-        return NotFoundFault("There is nothing at this address, or it is not yours.")
+        return NotFoundFault("This resource does not exist, or you do not have access to it.")
     if isinstance(exc, PermissionDenied):
         return ForbiddenFault("This is not allowed.")
     if isinstance(exc, RequestDataTooBig):
@@ -140,9 +140,9 @@ def permission_denied(request: HttpRequest, exception: Exception) -> HttpRespons
 
 def not_found(request: HttpRequest, exception: Exception) -> HttpResponse:
     """Return the 404 response for an unknown URL."""
-    return as_response(NotFoundFault("There is nothing at this address, or it is not yours."))
+    return as_response(NotFoundFault("This resource does not exist, or you do not have access to it."))
 
 
 def server_error(request: HttpRequest) -> HttpResponse:
     """Return the 500 of a fault outside of the views."""
-    return as_response(PlatformFault("This is an internal error of the portal. Its log says more."))
+    return as_response(PlatformFault("This is an internal error of the portal. See its log for details."))

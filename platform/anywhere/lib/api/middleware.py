@@ -84,7 +84,7 @@ class LimitsMiddleware:
         if len(query) > QUERY_LIMIT:
             return UserFault("The query is longer than 8 KB.", code="request.query_too_long", http_status=414)
         if "\x00" in request.path or "%00" in query or "\x00" in query:
-            return UserFault("The address has a NUL character.", code="request.malformed")
+            return UserFault("The URL has a NUL character.", code="request.malformed")
         return None
 
 

@@ -35,7 +35,7 @@ def check(view: APIView, request: Request) -> None:
     unknown = [name for name in request.query_params if name not in known and name != api_settings.URL_FORMAT_OVERRIDE]
     if unknown:
         takes = f"It takes: {', '.join(known)}." if known else "It takes none."
-        fields = {name[:60]: [f"This address has no such parameter. {takes}"] for name in unknown}
+        fields = {name[:60]: [f"This endpoint has no such parameter. {takes}"] for name in unknown}
         raise UnknownParameter(f"Remove {', '.join(fields)}. {takes}", fields=fields)
     found = {
         name: [_problem(parameter, value) for value in request.query_params.getlist(name) if value]

@@ -233,8 +233,8 @@ class OrganizationChanges(ApiView):
     @extend_schema(
         operation_id="organizations_events",
         description=(
-            "Return which services, operations, stacks, clusters and alerts changed after a moment. With "
-            "`Accept: text/event-stream` live: `changed` events with this document, resumed by Last-Event-ID."
+            "Return which services, operations, stacks, clusters and alerts changed after a given point. With"
+            " `Accept: text/event-stream` live: `changed` events with this document, resumed by Last-Event-ID."
         ),
         parameters=[OpenApiParameter("after", str, description="The `id` of an earlier answer or event.")],
         responses={(200, "application/json"): ChangesOut, (200, "text/event-stream"): OperationMessageOut},

@@ -23,7 +23,9 @@ class SignInStepsOut(Out):
 
     provider = serializers.CharField(allow_null=True, help_text="The name of the portal's identity provider.")
     requires_sso = serializers.BooleanField()
-    factors = serializers.ListField(child=serializers.CharField(), help_text="If not empty, one of them is awaited.")
+    factors = serializers.ListField(
+        child=serializers.CharField(), help_text="If not empty, the sign-in needs one of them next."
+    )
     linking = PendingLinkOut(allow_null=True)
     failure = ProblemOut(allow_null=True, help_text="Why the last single sign-on failed.")
 

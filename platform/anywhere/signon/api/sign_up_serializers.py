@@ -75,7 +75,7 @@ class SignUpSettingsOut(Out):
     admits = serializers.ChoiceField(SignUpMode.choices, source="chosen.admits")
     domains = serializers.ListField(child=serializers.CharField(), source="chosen.domains")
     is_catalog_public = serializers.BooleanField(source="chosen.is_catalog_public")
-    obstacles = serializers.ListField(child=serializers.CharField(), help_text="Nobody can sign up while there is one.")
+    obstacles = serializers.ListField(child=serializers.CharField(), help_text="What prevents sign-up, if anything.")
     limits = SignUpLimitOut(many=True)
     invitations = SignUpLinkOut(many=True)
 
@@ -88,7 +88,7 @@ class SignUpSettingsIn(PartialIn):
         child=serializers.RegexField(DOMAIN, max_length=253, error_messages={"invalid": "Write it as example.com."}),
         required=False,
         max_length=MAX_DOMAINS,
-        help_text="The mail domains that `domains` admits, without their subdomains.",
+        help_text="The mail domains that `domains` allows, without their subdomains.",
     )
     is_catalog_public = serializers.BooleanField(required=False)
 

@@ -80,9 +80,13 @@ def of_database(database: Database) -> Iterator[StatusFinding]:
 def of_channels(channels: Sequence[Channel]) -> Iterator[StatusFinding]:
     """Yield a finding when channels fail to deliver messages."""
     if channels:
-        title = "A channel for alerts fails" if len(channels) == 1 else f"{len(channels)} channels for alerts fail"
+        title = (
+            "A notification channel is failing"
+            if len(channels) == 1
+            else f"{len(channels)} notification channels are failing"
+        )
         detail = "People who rely on it alone are not notified of failures."
-        way = "Ask an owner of the organization to correct the channel and send a test."
+        way = "Ask an owner of the organization to fix the channel's settings and send a test."
         yield StatusFinding("notices", Severity.WARNING, title, detail, way)
 
 

@@ -145,7 +145,7 @@ def _alerts() -> Iterator[Metric]:
     numbers = {(severity,): 0 for severity in Severity.values} | {(s,): n for s, n in rows.annotate(n=Count("pk"))}
     yield _gauge("anywhere_alerts", "Open alerts.", numbers, ("severity",))
     waiting = Notice.objects.filter(state=NoticeState.WAITING).count()
-    yield _gauge("anywhere_notices_waiting", "Messages about alerts that are not delivered yet.", {(): waiting})
+    yield _gauge("anywhere_notices_waiting", "Notifications that are not delivered yet.", {(): waiting})
 
 
 def _gauge(name: str, help: str, values: Mapping[Any, float], labels: tuple[str, ...] = ()) -> Metric:

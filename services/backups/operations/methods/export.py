@@ -83,7 +83,7 @@ def run_import(
     pods = live_objects.read_live_objects(kubernetes, manifest, service.namespace, events=False).pods
     if (client := hooks.client_of(commands, manifest, pods)) is None:
         return hooks.NO_CLIENT
-    run.left_behind = "The import runs to its end."
+    run.left_behind = "The import runs to completion."
     repository = source.backup_repositories.get(volume=hooks.EXPORT)
     meta = job_runs.metadata(repository, service.namespace, "import", key)
     pod = partial(hooks.import_pod, hooks=commands, client=client, snapshot=snapshot)

@@ -12,7 +12,7 @@ _LIBRARIES = {"python": python.dependencies, "node": node.libraries, "ruby": rub
 # By a file that only other builders read: what takes its place.
 _OF_OTHER_BUILDERS = {
     **dict.fromkeys(("railpack.json", "nixpacks.toml"), "Set its commands (--install, --build, --command)"),
-    **dict.fromkeys(("Staticfile", "static.json", "Caddyfile"), "The plan brings its own server"),
+    **dict.fromkeys(("Staticfile", "static.json", "Caddyfile"), "The plan includes its own server"),
 }
 
 

@@ -69,7 +69,10 @@ def add_health_path(plan: BuildPlan, path: str, file: str) -> None:
     """Ask for the health check, if there is a path."""
     if path:
         option = shlex.quote(assignment("health.path", path, "PATH"))
-        note = f"The health check of {file} is left out, so an open port counts as ready. Add it (--set {option})."
+        note = (
+            f"The health check of {file} is left out, so an open port counts as ready. Set the health check path"
+            f" (--set {option})."
+        )
         plan.settings.append(WantedSetting(("health", "path"), note))
 
 

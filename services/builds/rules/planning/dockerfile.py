@@ -27,12 +27,14 @@ def fill(plan: BuildPlan, tree: SourceTree) -> None:
         if (newest := _NEWEST.match(line)) and "lts" not in line and len(plan.notes) < 5:
             way = ", without slim or alpine: those have no compiler" if re.search("slim|alpine", newest[0]) else ""
             plan.notes.append(
-                f"{where} takes the newest {newest[1]}, where older dependencies fail. Name a version{way}."
+                f"{where} uses the newest {newest[1]}, where older dependencies fail. Pin a version{way}."
             )
         if any("from=" in mount and "type=cache" not in mount for mount in mounts) and len(plan.notes) < 5:
             plan.notes.append(f"{where} mounts from another stage, which kaniko leaves out. Use COPY --from.")
         if has_no_users and (owner := _OWNER.match(line)) and len(plan.notes) < 5:
-            plan.notes.append(f"{where} gives files to the user {owner[1]}, whom no line adds. Remove its --chown.")
+            plan.notes.append(
+                f"{where} assigns files to the user {owner[1]}, which no line creates. Remove its --chown."
+            )
     if plan.build:
         plan.leave_out(plan.build.file, "the build command", "RUN in the Dockerfile")
     plan.build, file = Pick(), tree.path(plan.dockerfile)

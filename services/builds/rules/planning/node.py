@@ -159,7 +159,7 @@ def _compare_manager(plan: BuildPlan, tree: SourceTree, tool: str) -> None:
             plan.leave_out(file, f"{asked}, since npm comes with Node.js")
     elif major and re.search("[0-9]", wanted) and not versions.fitting(wanted, [major[1]], file):
         plan.notes.append(
-            f"{file} asks for {tool} {wanted}, and the plan takes {tool} {major[1]}. Name one in its packageManager."
+            f"{file} asks for {tool} {wanted}, and the plan uses {tool} {major[1]}. Name one in its packageManager."
         )
 
 

@@ -86,7 +86,8 @@ def _make(tree: SourceTree, recipe: Recipe) -> BuildPlan:
             plan.leave_out_command(web.file, "web")
     elif recipe.builder == "auto" and plan.builder.value != "dockerfile" and tree.first("Dockerfile"):
         plan.notes.append(
-            "As on Heroku, the Dockerfile beside app.json is not used. To build it: --builder dockerfile."
+            "As on Heroku, the Dockerfile beside app.json is not used. To build it, choose the builder dockerfile"
+            " (--builder dockerfile)."
         )
     return plan
 
@@ -112,11 +113,14 @@ def _left_out(plan: BuildPlan, tree: SourceTree) -> Iterator[str]:
         yield f"{tree.path(misnamed)} is not read. Rename it to Procfile."
     for file in tree.find(r"(config/)?config\.ya?ml")[:1]:
         if port := _CONFIGURED_PORT.search(tree.text(file)):
-            yield f"{tree.path(file)} names the port {port[1]}. Unless the app reads $PORT, add --port {port[1]}."
+            yield (
+                f"{tree.path(file)} names the port {port[1]}. Unless the app reads $PORT, set the app's port (--port"
+                f" {port[1]})."
+            )
     for file in _entry_files(plan, tree)[:3]:
         if local := _LOCAL_LISTENER.search(text := tree.text(file)):
             line = text.count("\n", 0, local.start()) + 1
-            yield f"Line {line} of {tree.path(file)} listens on {local[1]}, where no request arrives. Use 0.0.0.0."
+            yield f"Line {line} of {tree.path(file)} listens on {local[1]}, where no request can reach it. Use 0.0.0.0."
 
 
 def _entry_files(plan: BuildPlan, tree: SourceTree) -> list[str]:
@@ -140,7 +144,11 @@ def _begin(tree: SourceTree, recipe: Recipe) -> BuildPlan:
         ((folder, file),) = places
         return BuildPlan(Pick("dockerfile", tree.path(tree.first(*manifests.COMPOSE))), folder, dockerfile=file)
     if marker:
-        way = " To build only its package.json, choose --builder node." if tree.first(node.FILE) else ""
+        way = (
+            " To build only its package.json, choose the builder node (--builder node)."
+            if tree.first(node.FILE)
+            else ""
+        )
         raise BadSource(f"This is {builder} ({tree.path(marker)}), which needs a Dockerfile here. Add one.{way}")
     raise BadSource(_why_nothing(tree))
 
@@ -158,7 +166,10 @@ def _why_nothing(tree: SourceTree) -> str:
     folders = dict.fromkeys(tree.path(dirname(file)) for file in tree.find(rf"([\w-][\w. -]*/){{1,2}}({names})"))
     if folders:
         options = ", ".join(f"--subfolder {folder}" for folder in list(folders)[:6])
-        return f"The top of the source has nothing to build, but its folders have. Deploy each app: {options}."
+        return (
+            "The top of the source has nothing to build, but its folders have. Deploy each app with its subfolder"
+            f" ({options})."
+        )
     return (
         "Nothing to build: the folder has no Dockerfile, requirements.txt, package.json, go.mod, pom.xml or index.html."
     )
@@ -167,7 +178,7 @@ def _why_nothing(tree: SourceTree) -> str:
 def _fill_dockerfile(plan: BuildPlan, tree: SourceTree) -> None:
     dockerfile.fill(plan, tree)
     if missing := dockerfile.missing_file(plan, tree):
-        way = f", or choose --builder {builder}" if (builder := _language(tree)[0]).islower() else ""
+        way = f", or choose another builder (--builder {builder})" if (builder := _language(tree)[0]).islower() else ""
         raise BadSource(f"{missing} Add it{way}.")
     for dependencies in _DEPENDENCIES:
         try:

@@ -81,8 +81,8 @@ def _sqlite_folder(plan: BuildPlan, tree: SourceTree) -> str:
     for file in tree.find(r"(\w+/){1,2}settings(/base|/common)?\.py")[:2]:
         if (kept := _SQLITE_FOLDER.search(tree.text(file))) and not tree.find(rf"(\w+/)?{kept[1]}(/.+)?"):
             plan.notes.append(
-                f"{tree.path(file)} keeps a SQLite file in the folder {kept[1]}, which lasts only on a volume "
-                f"(--volume /app/src/{kept[1]})."
+                f"{tree.path(file)} keeps a SQLite file in the folder {kept[1]}, which persists only on a volume"
+                f" (--volume /app/src/{kept[1]})."
             )
             return f"mkdir -p {kept[1]}"
     return ""

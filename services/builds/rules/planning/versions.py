@@ -72,8 +72,8 @@ def compare(plan: BuildPlan, tree: SourceTree) -> None:
         is_other_patch = _PATCH.fullmatch(wanted) and wanted != taken
         if is_named or not fitting(wanted, [taken], ""):
             plan.notes.append(
-                f"{asked.file} asks for {language} {wanted}, and the plan takes {taken}. "
-                "Name one version by its number, there or with --language-version."
+                f"{asked.file} asks for {language} {wanted}, and the plan uses {taken}. Name one version by its"
+                " number, there or as the language version (--language-version)."
             )
         elif is_other_patch and _is_enforced(plan, tree, asked):
             plan.notes.append(

@@ -34,7 +34,9 @@ class ChangeIn(In):
 
 
 def _domain() -> DomainIn:
-    help_text_ = "Share the service under a domain; null stops sharing. Changes the values that its package declares."
+    help_text_ = (
+        "Expose the service on a domain; null removes the domain. Changes the values that its package declares."
+    )
     return DomainIn(required=False, allow_null=True, help_text=help_text_)
 
 
@@ -81,7 +83,9 @@ class UninstallIn(In):
     """Whether to delete the data too; if so, `confirm` must be the service's name."""
 
     delete_data = serializers.BooleanField(required=False, default=False)
-    delete_data_later = serializers.BooleanField(required=False, help_text="Keep the data for 14 days, then delete it.")
+    delete_data_later = serializers.BooleanField(
+        required=False, help_text="Retain the data for 14 days, then delete it."
+    )
     confirm = serializers.CharField(required=False, allow_blank=True, default="", max_length=63)
     force = serializers.BooleanField(required=False, default=False, help_text="Even if other services are bound to it.")
     forget = serializers.BooleanField(
@@ -106,7 +110,7 @@ class RemovalItemOut(Out):
 
 
 class RemovalOut(Out):
-    """What an uninstall would do: `data` is kept unless its deletion is requested; `deleted` and `kept` always apply.
+    """What an uninstall would do: `data` is retained unless deletion is requested; `deleted` and `kept` always apply.
 
     `is_current` is false where the cluster could not be read and the last known state is returned.
     """

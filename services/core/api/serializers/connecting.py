@@ -16,9 +16,7 @@ class EndpointOut(Out):
     port = serializers.IntegerField()
     scope = serializers.ChoiceField(choices=["inside", "outside"])
     protocol = serializers.CharField()
-    url = serializers.CharField(
-        allow_blank=True, help_text="External URL for a browser; empty if there is no web page."
-    )
+    url = serializers.CharField(allow_blank=True, help_text="External URL for a browser; empty if there is no web UI.")
 
 
 class SnippetOut(Out):
@@ -39,7 +37,7 @@ class ConnectOut(Out):
     credentials = serializers.DictField(child=serializers.CharField(), allow_null=True)
     snippets = SnippetOut(many=True)
     port_forward = serializers.CharField(allow_blank=True)
-    domain = DomainOut(allow_null=True, help_text="null where the package cannot be shared under a domain.")
+    domain = DomainOut(allow_null=True, help_text="null where the package cannot be exposed on a domain.")
     is_found = serializers.BooleanField(
         help_text="Whether the address and login were auto-detected because the package declares none."
     )

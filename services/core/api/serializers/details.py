@@ -37,7 +37,7 @@ class PackageRefOut(Out):
 
 
 class ServicePackageOut(PackageRefOut):
-    """The package of a service, with its publisher."""
+    """The package of a service, with its provider."""
 
     provider_name = serializers.CharField()
 
@@ -58,7 +58,7 @@ class DesiredOut(Out):
 
 
 class HealthOut(Out):
-    """The health verdict."""
+    """The health status."""
 
     verdict = serializers.ChoiceField(choices=Verdict.choices)
     reason = serializers.CharField(allow_blank=True)
@@ -109,7 +109,7 @@ class CostOut(Out):
 
 
 class KeptClaimOut(Out):
-    """A volume that was kept."""
+    """A retained volume."""
 
     name = serializers.CharField()
     size = serializers.CharField(allow_null=True)
@@ -151,10 +151,10 @@ class ServiceOut(Out):
     version = serializers.CharField(source="version.version")
     version_state = serializers.ChoiceField(choices=VersionState.choices, source="version.state")
     version_reason = serializers.CharField(
-        source="version.state_reason", help_text="Why its publisher deprecated or withdrew the version."
+        source="version.state_reason", help_text="Why its provider deprecated or withdrew the version."
     )
     successor = serializers.CharField(
-        source="version.successor", help_text="The version or package that its publisher says to use in its place."
+        source="version.successor", help_text="The replacement that its provider recommends: a version or a package."
     )
     channel = serializers.CharField(
         source="channel.name", default=None, allow_null=True, help_text="The release channel that the service follows."
@@ -182,7 +182,7 @@ class ServiceOut(Out):
     deletion_protection = serializers.BooleanField(required=False)
     restorable_until = serializers.SerializerMethodField()
     has_deployments = serializers.SerializerMethodField()
-    delete_data_at = serializers.DateTimeField(allow_null=True, help_text="When the data that it kept is deleted.")
+    delete_data_at = serializers.DateTimeField(allow_null=True, help_text="When its retained data is deleted.")
     stack = StackRefOut(allow_null=True)
     managed_by = ManagedByOut(source="describing_set", allow_null=True, required=False)
     bound_to = serializers.SerializerMethodField()

@@ -35,7 +35,7 @@ class InstallIn(In):
     )
     use_app_domain = serializers.BooleanField(
         required=False,
-        help_text="Share it below the cluster's `app_domain`, if there is one and the values name no host.",
+        help_text="Expose it under the cluster's `app_domain`, if there is one and the values name no host.",
     )
 
 
@@ -86,11 +86,11 @@ class NamespaceCheckOut(Out):
 
 
 class KeptDataOut(Out):
-    """Where an install under this name finds the volumes that were kept of its predecessor."""
+    """Where an install under this name finds the retained volumes of an uninstalled service."""
 
     cluster = serializers.UUIDField()
     namespace = serializers.CharField()
-    plan = serializers.CharField(help_text="The plan that the predecessor had last.")
+    plan = serializers.CharField(help_text="The last plan of the uninstalled service.")
 
 
 class NamesOut(Out):

@@ -20,7 +20,7 @@ class OpenAlertsOut(Out):
 
 
 class HealthCountsOut(Out):
-    """The number of services for every verdict."""
+    """The number of services for every health status."""
 
     def get_fields(self) -> Any:
         """Return one field for each verdict."""
@@ -71,7 +71,9 @@ class OverviewOut(Out):
     needs_attention = AttentionOut(many=True)
     counts = HealthCountsOut()
     open_alerts = OpenAlertsOut()
-    waiting = AttentionOut(many=True, required=False, help_text="The approvals and sign-offs that wait for a person.")
+    waiting = AttentionOut(
+        many=True, required=False, help_text="The pending approvals of requests and of model versions."
+    )
     recent = OperationOut(many=True)
 
 

@@ -55,7 +55,7 @@ def apply_release(
                 volumes.remove_reused(service, rendered)
                 volumes.save(service, dropped)
         if dropped:
-            run.log(f"Kept, but no longer used: {', '.join(one.name for one in dropped)}.", step=step)
+            run.log(f"Retained, but no longer used: {', '.join(one.name for one in dropped)}.", step=step)
         return release
 
 

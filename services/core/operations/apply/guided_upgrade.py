@@ -41,7 +41,7 @@ def begin(run: Run, gateways: Gateways, service: Service, wanted: DesiredRelease
     run.save_checkpoint(conversion=conversion.as_dict(), settle_seconds=CONVERSION_SECONDS)
     run.extend_deadline(2 * CONVERSION_SECONDS, "conversion")
     run.insert_steps([("check", "Check the data")], before="preflight")
-    waiting = "Start with the kept data" if conversion.is_back else "Convert the data"
+    waiting = "Start with the retained data" if conversion.is_back else "Convert the data"
     run.insert_steps([("convert-apply", f"Change to {conversion.target}"), ("convert-settle", waiting)], before="apply")
     if not run.is_done("check"):
         _check(run, gateways, service, wanted, conversion)
@@ -127,10 +127,10 @@ def _undo(run: Run, gateways: Gateways, service: Service, conversion: Conversion
         name=service.name, namespace=service.namespace, version=former.version, plan=former.plan,
         values=former.values, secrets=former.secrets, facts=former.facts_for(service), owner=str(service.pk),
     )  # fmt: skip
-    parts = [("undo", f"Return to {conversion.source}", whole)]
+    parts = [("undo", f"Roll back to {conversion.source}", whole)]
     if run.is_done("convert-apply") and with_values(whole.merged, conversion.during) != whole.merged:
         reduced = replace(whole, values=with_values(whole.values, conversion.during))
-        parts = [("undo", parts[0][1], reduced), ("resize", "Return to the former size", whole)]
+        parts = [("undo", parts[0][1], reduced), ("resize", "Return to the previous size", whole)]
     for part, title, release in parts:
         run.insert_steps([(f"{part}-apply", title), (f"{part}-settle", "Wait for readiness")], before="apply")
         _apply_part(run, gateways, service, release, part)

@@ -39,7 +39,8 @@ def plan(run: Run, gateways: Gateways, service: Service, rendered: Sequence[Obje
         node = next((text_at(pod, "spec", "nodeName") for pod in pods if is_running_and_ready(pod)), "")
         if _changes_login(gateways, service, workload, rendered):
             run.log(
-                f"The images of {ref.name} are not pulled first: the change also brings their login.", level="warning"
+                f"The images of {ref.name} are not pulled first: the change also adds their registry credentials.",
+                level="warning",
             )
         elif node:
             name = f"pull-{uuid5(run.operation.pk, f'{ref.kind}/{ref.name}').hex[:16]}"

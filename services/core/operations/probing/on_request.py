@@ -28,7 +28,7 @@ def probe(run: Run) -> None:
 @handler("test", steps=(("test", "Run the chart's tests"),), deadline_seconds=30 * 60, verifies=True)
 def run_tests(run: Run) -> None:
     """Run `helm test`; fail with the output of the test that failed, or because the chart has none."""
-    run.left_behind = "A test that has started runs to its end."
+    run.left_behind = "A test that has started runs to completion."
     with opened_release(run) as (service, gateways, _), run.step("test"):
         tests = [one for one in gateways.helm.hooks(service.name, service.namespace) if hook_events(one) & TEST_EVENTS]
         if not tests:

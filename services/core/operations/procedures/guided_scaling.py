@@ -181,7 +181,7 @@ def run_commands_before(run: Run, gateways: Gateways, namespace: str, one: Round
     """Run the commands that must succeed before pods are removed."""
     kept = f"No pod was removed: {_size_text(one.before, one)}."
     run.left_behind = kept
-    back = {"action": "change", "title": f"Stay at {one.before}", "detail": f"Set {one.title} back to {one.before}."}
+    back = {"action": "change", "title": f"Keep {one.before}", "detail": f"Set {one.title} back to {one.before}."}
     commands.run_tasks(run, gateways, namespace, one.first, kept, _next_actions(run, back))
     if one.kind == "Deployment" and not run.is_done(f"{one.name}-apply"):
         for pod in one.leaving:  # so that the controller deletes these pods
@@ -223,7 +223,7 @@ def _delete_claims(run: Run, gateways: Gateways, service: Service, one: Round) -
     namespace, step = service.namespace, f"{one.name}-claims"
     for pod in one.leaving:
         if gateways.kubernetes.find(Ref.named("Pod", pod, namespace)) is not None:
-            run.log(f"{pod} exists again, so its volumes are kept.", level="warning", step=step)
+            run.log(f"{pod} exists again, so its volumes are retained.", level="warning", step=step)
             return
     refs = []
     for ref in (Ref.named(CLAIM, name, namespace) for name in one.claims):
@@ -234,7 +234,7 @@ def _delete_claims(run: Run, gateways: Gateways, service: Service, one: Round) -
             refs.append(ref)
             run.log(f"Deleted the volume {ref.name}: its data was already moved.", step=step)
         else:
-            run.log(f"The volume {ref.name} was recreated meanwhile, so it is kept.", level="warning", step=step)
+            run.log(f"The volume {ref.name} was recreated meanwhile, so it is retained.", level="warning", step=step)
     end = run.clock.now() + CLAIM_DELETION_SECONDS
     while [ref for ref in refs if gateways.kubernetes.find(ref) is not None] and run.clock.now() < end:
         run.sleep(0.5)

@@ -30,7 +30,7 @@ def restart_when_grown(run: Run, gateways: Gateways, service: Service, manifest:
         is_waiting = any(name_of(claim) in full and _is_awaited(claim) for claim in seen.claims)
         if not is_waiting or run.clock.now() > end:
             break
-        run.detail("settle", "Waiting until the full volume has grown.")
+        run.detail("settle", "Waiting until the full volume is expanded.")
         run.sleep(POLL_SECONDS)
     run.save_checkpoint(restarted_on_full=True)
     for pod in stopped:

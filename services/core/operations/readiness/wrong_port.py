@@ -75,7 +75,7 @@ def check(run: Run, gateways: Gateways, service: Service, app: StartingApp, now:
         run.log(why, level="warning", step="settle")
     if not app.was_given_up:
         return None
-    title = "The app does not listen where its requests arrive"
+    title = "The app listens on the wrong address or port"
     return Cause("container.wrong_port", title, why, "yours", "Pod", pod, container, next=(CHANGE,), certain=True)
 
 
@@ -87,8 +87,11 @@ def problem(sockets: str, port: int) -> str:
         return ""
     is_local, number = (True, port) if (port, True) in found else others[0]
     if is_local:
-        return f"The app listens on localhost:{number}, where no request arrives. Let it listen on 0.0.0.0 and $PORT."
+        return (
+            f"The app listens on localhost:{number}, where no request can reach it. Make it listen on 0.0.0.0 and"
+            " $PORT."
+        )
     return (
-        f"The app listens on the port {number}, and its requests arrive at {port}. "
-        f"Let it read $PORT, or set its port (--port {number})."
+        f"The app listens on the port {number}, and its requests arrive at {port}. Make it read $PORT, or set its port"
+        f" in its settings or with --port {number}."
     )

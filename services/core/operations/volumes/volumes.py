@@ -38,7 +38,7 @@ from services.core.selectors.kept_volumes import registration_for
 
 DELETION_SECONDS = 120
 CLAIMS = kinds.collection("PersistentVolumeClaim")
-UNMARKED = "The volume {} is no longer used, and the portal may not label it. Delete it with kubectl when you wish."
+UNMARKED = "The volume {} is no longer used, and the portal may not label it. You can delete it with kubectl."
 MANAGED_BY_HELM = "app.kubernetes.io/managed-by=Helm"
 FINISHED_PHASES = ("Succeeded", "Failed")
 

@@ -111,7 +111,9 @@ def deleted(obj: Object, namespace: str) -> ObjectChange:
     severity = "data" if kind == "PersistentVolumeClaim" else "restart" if kind in LONG_RUNNING else "none"
     kept = ((obj.get("metadata") or {}).get("annotations") or {}).get("helm.sh/resource-policy") == "keep"
     if kept:
-        return ObjectChange(kind, name, where, "delete", "", "It is kept in the cluster, but no longer managed", "none")
+        return ObjectChange(
+            kind, name, where, "delete", "", "It is retained in the cluster, but no longer managed", "none"
+        )
     return ObjectChange(kind, name, where, "delete", diff(obj, None), f"Deletes the {kind}", severity)
 
 
@@ -178,7 +180,7 @@ def _template(obj: Object) -> Any:
 def _restart(obj: Object, count: int) -> str:
     strategy = (obj.get("spec") or {}).get("strategy") or (obj.get("spec") or {}).get("updateStrategy") or {}
     if strategy.get("type") == "OnDelete":
-        return "Pods change only when they are deleted by hand"
+        return "Pods change only when they are deleted manually"
     if strategy.get("type") == "Recreate":
         return f"Stops {_pods(count)}, then starts new ones"
     if obj.get("kind") == "DaemonSet":
@@ -211,7 +213,7 @@ def claim_size(claim: Object) -> float:
 def _volumes(live: Object, wanted: Object) -> list[str]:
     old, new = claim_sizes(live), claim_sizes(wanted)
     return [
-        f"Grows each “{name}” volume from {quantities.size(old[name])} to {quantities.size(size)}"
+        f"Expands each “{name}” volume from {quantities.size(old[name])} to {quantities.size(size)}"
         for name, size in new.items()
         if name in old and size > old[name]
     ]
@@ -219,7 +221,7 @@ def _volumes(live: Object, wanted: Object) -> list[str]:
 
 def _claim_growth(live: Object, wanted: Object) -> list[str]:
     old, new = claim_size(live), claim_size(wanted)
-    return [f"Grows the volume from {quantities.size(old)} to {quantities.size(new)}"] if new > old else []
+    return [f"Expands the volume from {quantities.size(old)} to {quantities.size(new)}"] if new > old else []
 
 
 @dataclass(frozen=True)
@@ -248,7 +250,7 @@ def growths(live: Mapping[Key, Object], wanted: Sequence[Object], namespace: str
         for template, size in new.items():
             if template in old and size < old[template]:
                 refused.append(
-                    f"{name}: the “{template}” volume has {quantities.size(old[template])}; volumes only grow."
+                    f"{name}: the “{template}” volume has {quantities.size(old[template])}; volumes cannot shrink."
                 )
         grown = {t: s for t, s in new.items() if t in old and s > old[t]}
         if grown or _labels_differ(there, obj):

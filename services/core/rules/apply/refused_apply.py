@@ -57,7 +57,7 @@ def _exists_already(kind: str, name: str, message: str) -> ApplyRefusal:
         "changed as the package defines, and removed with the service.",
     }
     detail = "This service did not create it, so it was not overwritten."
-    return ApplyRefusal(f"{kind} {name} exists already", detail, (adopt,))
+    return ApplyRefusal(f"{kind} {name} already exists", detail, (adopt,))
 
 
 def _cannot_change(kind: str, name: str, path: str) -> ApplyRefusal:

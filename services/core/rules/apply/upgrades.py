@@ -92,7 +92,7 @@ def guided_refusals(
             reasons[one.path] = f"{one.source} → {one.target}. Another major version needs the guided upgrade."
     for path in (entry["guided"]["previous"] for entry in _guided(entries)):
         if old and not reasons and find(old, path) != find(new, path) and (back or find(new, path)):
-            reasons[path] = "It decides which version's data is kept, so only the guided upgrade changes it."
+            reasons[path] = "It decides which version's data is retained, so only the guided upgrade changes it."
     return [GuardRefusal("upgrade.guided", path, f"{path}: {why}", GUIDED_WAY) for path, why in reasons.items()]
 
 

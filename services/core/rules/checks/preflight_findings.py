@@ -54,7 +54,7 @@ def cluster_registering() -> Finding:
 
 def cluster_not_registered() -> Finding:
     """Return the finding of a cluster that could not be connected."""
-    fix = "Its page says why. Replace the credential there, or remove the cluster."
+    fix = "See its page for the reason. Replace the credential there, or remove the cluster."
     return _not_registered("The cluster was not connected", fix)
 
 
@@ -147,7 +147,7 @@ def binding_copied(source: str, namespace: str) -> Finding:
     """Return the note that credentials will be readable in another namespace."""
     return Finding(
         "note", "preflight.binding_copied", f"The credentials of {source} are copied",
-        f"Whoever may read Secrets in {namespace} can read them there. The copy is updated with every change.",
+        f"Anyone who may read Secrets in {namespace} can read them there. The copy is updated with every change.",
     )  # fmt: skip
 
 
@@ -210,7 +210,7 @@ def host_taken(address: str, name: str, kind: str = "Ingress") -> Finding:
     """Return the finding of a host name that another object uses; `name` is empty if it is in another namespace."""
     by = f"The {kind} {name} of this namespace" if name else f"An {kind} of another namespace"
     return Finding(
-        "error", "preflight.host_taken", f"{address} is used already", f"{by} routes it to another service.",
+        "error", "preflight.host_taken", f"{address} is already in use", f"{by} routes it to another service.",
         "Choose another domain, or remove it there first.", "domain",
     )  # fmt: skip
 
@@ -220,7 +220,7 @@ def gateway_missing(name: str) -> Finding:
     return Finding(
         "error", "preflight.gateway_missing", f"The Gateway {name} does not exist",
         "The cluster has no Gateway of the Gateway API with this name.",
-        "Choose another one, or share the service through an Ingress.", "domain",
+        "Choose another one, or expose the service through an Ingress.", "domain",
     )  # fmt: skip
 
 
@@ -263,7 +263,7 @@ def certificate_missing(secret: str, namespace: str) -> Finding:
 def open_to_all(host: str) -> Finding:
     """Return the finding of a service that is about to be shared without authentication."""
     return Finding(
-        "warning", "preflight.open_to_all", f"Whoever reaches {host} can use the service",
+        "warning", "preflight.open_to_all", f"Anyone who can reach {host} can use the service",
         "It has no authentication.",
         "Choose a domain that only your own network reaches, or have the ingress controller ask for a password.",
         "domain",
@@ -325,7 +325,7 @@ def quota_exceeded(detail: str) -> Finding:
 def quota_needs_limits(detail: str) -> Finding:
     """Return the finding of a quota on limits, which refuses containers that have none."""
     return Finding(
-        "error", "preflight.quota", "The namespace's quota refuses containers without limits", detail,
+        "error", "preflight.quota", "The namespace's quota rejects containers without limits", detail,
         "Set these limits, choose another namespace, or ask for a LimitRange with defaults in this one.", "namespace",
     )  # fmt: skip
 
@@ -352,7 +352,7 @@ def objects_of_other_release(detail: str) -> Finding:
 def objects_without_release(detail: str) -> Finding:
     """Return the finding of objects that no release owns, and which can be adopted later."""
     return Finding(
-        "warning", "preflight.object_exists", "Some objects exist already",
+        "warning", "preflight.object_exists", "Some objects already exist",
         f"{detail} Helm did not create them and does not change them without your consent.",
         "Choose another name, or delete them first if nobody needs them.", "name",
     )  # fmt: skip
@@ -361,7 +361,7 @@ def objects_without_release(detail: str) -> Finding:
 def kind_missing(kinds: str) -> Finding:
     """Return the finding of kinds that the cluster does not define."""
     return Finding(
-        "error", "preflight.kind_missing", "The cluster does not know some kinds of objects", kinds,
+        "error", "preflight.kind_missing", "The cluster does not serve some resource kinds", kinds,
         "Install what defines them (an operator, for example) on the cluster first.",
     )  # fmt: skip
 
@@ -401,7 +401,7 @@ def values_unknown(names: Iterable[tuple[str, str]]) -> Finding:
     """Return the finding of values (path, path that was probably meant) that the chart does not define."""
     named = [f"{path} (did you mean {meant}?)" for path, meant in names]
     return Finding(
-        "warning", "preflight.values_unknown", "The chart does not know some values",
+        "warning", "preflight.values_unknown", "Some values are unknown to the chart",
         f"Helm ignores {', '.join(named[:5])}.", "Correct their names, or leave them out.",
     )  # fmt: skip
 
@@ -409,7 +409,7 @@ def values_unknown(names: Iterable[tuple[str, str]]) -> Finding:
 def data_not_stored(names: Sequence[str]) -> Finding:
     """Return the finding of workloads that look as if they kept data, but have no volume."""
     return Finding(
-        "warning", "preflight.data_not_stored", "It may have no place to keep data",
+        "warning", "preflight.data_not_stored", "It may have no persistent storage",
         f"{', '.join(names[:5])}: no persistent volume. If it stores data, that is lost with each restart and upgrade.",
         "If it needs to keep data, set a size for its storage, or turn its persistence on, in the values.",
     )  # fmt: skip
@@ -426,7 +426,7 @@ def schema_not_used(reason: str) -> Finding:
 def objects_invalid(detail: str) -> Finding:
     """Return the finding of objects that the API server refuses as invalid."""
     return Finding(
-        "error", "preflight.invalid", "The cluster refuses some objects", detail,
+        "error", "preflight.invalid", "The cluster rejects some objects", detail,
         "Change the values these come from, or ask the package's provider.",
     )  # fmt: skip
 
@@ -440,7 +440,7 @@ def schedule_invalid(detail: str) -> Finding:
 def admission_refused(detail: str) -> Finding:
     """Return the finding of objects that an admission policy refuses."""
     return Finding(
-        "error", "preflight.admission", "An admission policy of the cluster refuses some objects", detail,
+        "error", "preflight.admission", "An admission policy of the cluster rejects some objects", detail,
         "Change the values these come from, or ask the cluster's administrator about the policy.",
     )  # fmt: skip
 
@@ -520,5 +520,6 @@ def selinux_level_missing(workloads: Sequence[str]) -> Finding:
         "warning", "preflight.selinux", "A backup can lock it out of its volumes",
         f"The pods of {', '.join(workloads)} have no SELinux level. Where nodes enforce SELinux, a second pod that "
         "mounts their volume relabels it.",
-        "Set seLinuxOptions.level in the pods' security context, such as s0:c100,c200. Backups take the same.",
+        "Set seLinuxOptions.level in the pods' security context, such as s0:c100,c200. Backup jobs then use the same"
+        " level.",
     )  # fmt: skip

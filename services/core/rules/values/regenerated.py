@@ -28,8 +28,8 @@ def sentence(places: Mapping[str, list[str]]) -> str:
     named = [f"{name} ({', '.join(found[:MOST_NAMED])})" for name, found in places.items()]
     more = f", and {len(named) - MOST_NAMED} more objects" if len(named) > MOST_NAMED else ""
     return (
-        "The chart regenerates these values each time it is applied, so the difference leaves them out: "
-        f"{'; '.join(named[:MOST_NAMED])}{more}."
+        "The chart regenerates these values each time it is applied, so the diff omits them:"
+        f" {'; '.join(named[:MOST_NAMED])}{more}."
     )
 
 

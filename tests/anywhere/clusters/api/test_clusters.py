@@ -222,6 +222,7 @@ def test_refresh_and_replace_give_operations(api, acme):
     assert (busy.status_code, busy.json()["code"]) == (409, "operation.in_progress")
     other = f"/api/v1/clusters/{a_cluster(acme, 'other').pk}/"
     assert api.post(f"{other}credential/", {"kubeconfig": text()}).json()["kind"] == "replace_credential"
+    assert api.post(f"{other}credential/", {"kubeconfig": text()}).json()["detail"].startswith("“replace credential”")
 
 
 def test_options_come_from_the_last_inventory(api, acme):
