@@ -173,8 +173,8 @@ def test_a_variable_waits_for_a_second_person(sit, api) -> None:
     member = {"email": "app-second@example.com", "password": "wrong-horse-battery", "role": "member"}
     api.call("POST", f"organizations/{place.org}/members/", member)
     seat = sit()
-    press(page := seat.open(f"/o/{place.org}/clusters/{place.cluster}/settings"), "Require a second person")
-    expect(page.get_by_role("button", name="Lift the rule")).to_be_visible()
+    press(page := seat.open(f"/o/{place.org}/clusters/{place.cluster}/settings"), "Require approval")
+    expect(page.get_by_role("button", name="Stop requiring approval")).to_be_visible()
     press(seat.open(f"{path}/variables"), "Add a variable")
     page.get_by_label("Name").fill("KEY")
     page.get_by_label("Value").fill(SECRET)

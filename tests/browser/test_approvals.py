@@ -23,8 +23,8 @@ def test_each_approves_what_the_other_requests(api, portal, sit, tmp_path):
 
     seat = sit(width=360)
     page = seat.open(f"/o/{org}/clusters/{cluster}/settings")
-    page.get_by_role("button", name="Require a second person").click()
-    expect(page.get_by_role("button", name="Lift the rule")).to_be_visible()
+    page.get_by_role("button", name="Require approval").click()
+    expect(page.get_by_role("button", name="Stop requiring approval")).to_be_visible()
     seat.open(f"/o/{org}/catalogue/valkey/install")
     expect(page.get_by_text("A second person must approve an install")).to_be_visible(timeout=WAIT)
     page.get_by_role("button", name="Install").last.click()

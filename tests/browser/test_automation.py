@@ -42,7 +42,7 @@ def test_a_schedule_from_the_page_scales_and_one_from_the_command_line_suspends(
     added: Any = aw.json("--org", org, "policies", "schedule", "nights", "suspend", soon, "--time-zone", "UTC")
     assert len(added["next_runs"]) == 3
 
-    done = page.get_by_role("region", name="Done automatically")
+    done = page.get_by_role("region", name="Automatic actions")
     expect(done.get_by_role("img", name="Succeeded")).to_be_visible(timeout=WAIT)
     expect(done).to_contain_text("workers.replicas is 2")
     aw.wait_for(lambda: api.call("GET", f"services/{nights}/")["health"]["verdict"] == "suspended")
@@ -53,7 +53,7 @@ def test_a_schedule_from_the_page_scales_and_one_from_the_command_line_suspends(
 
     page = seat.open(f"/o/{org}/settings")
     page.get_by_role("button", name="Pause all policies").click()
-    page.get_by_role("button", name="Continue all policies").wait_for()
+    page.get_by_role("button", name="Resume all policies").wait_for()
     assert "paused" in aw.run("--org", org, "policies", "list", "days")
     assert aw.json("--org", org, "policies", "pause", "--off") == {"paused": False, "pause": None}
     assert seat.troubles == []
@@ -70,7 +70,7 @@ def test_upkeep_is_changed_on_the_page_and_by_the_command_line(
     assert "Last complete repair: none yet." in aw.run("--org", org, "policies", "list", "rows")
     seat = sit(width=360)
     page = seat.open(f"/o/{org}/services/{installed['subject']['id']}/settings/availability")
-    card = page.get_by_role("region", name="Upkeep")
+    card = page.get_by_role("region", name="Scheduled maintenance")
     expect(card).to_contain_text("Repair at 03:00 on Sunday (UTC)")
     card.get_by_role("button", name="Change").click()
     page.get_by_label("Schedule", exact=True).select_option("custom")
@@ -96,18 +96,18 @@ def test_scaling_by_load_and_disk_growth_are_set_on_the_page(api: Api, sit: Call
     service = api.finished(api.install(org, "spark", "jobs", api.practice(org, "try")))["subject"]["id"]
     seat = sit()
     page = seat.open(f"/o/{org}/services/{service}/settings/plan")
-    page.get_by_role("button", name="Add scaling by load").click()
+    page.get_by_role("button", name="Add autoscaling").click()
     page.get_by_label("Minimum").fill("2")
     page.get_by_role("button", name="Save").click()
-    page.get_by_role("button", name="Add disk growth").click(timeout=WAIT)
+    page.get_by_role("button", name="Add storage autoscaling").click(timeout=WAIT)
     page.get_by_label("Grow at").fill("70")
     assert seat.violations("light") == []
     page.get_by_role("button", name="Save").click()
 
-    done = page.get_by_role("region", name="Done automatically")
+    done = page.get_by_role("region", name="Automatic actions")
     expect(done.get_by_role("img", name="Succeeded")).to_have_count(2, timeout=WAIT)
     expect(done).to_contain_text("master.persistence.size is")
-    scaling = page.get_by_role("region", name="Scaling by load")
+    scaling = page.get_by_role("region", name="Autoscaling", exact=True)
     expect(scaling).to_contain_text("An autoscaler in the cluster scales it.", timeout=WAIT)
     assert seat.violations("dark") == []
     scaling.get_by_role("button", name="Remove").click()

@@ -55,7 +55,7 @@ def test_a_service_is_backed_up_verified_deleted_and_restored(sit: Callable[...,
 
     seat.open(f"{address}/backups")
     expect(page.get_by_text(area_text("services/backups", "backupTexts.simulated"))).to_be_visible()
-    page.get_by_role("button", name="Run a drill").click()
+    page.get_by_role("button", name="Test restore").click()
     expect(page.get_by_role("cell", name=VERIFIED)).to_be_visible()
     assert seat.violations("light") == []
 
@@ -91,7 +91,7 @@ def test_an_existing_database_gets_the_offer_and_is_restored_to_a_moment(sit: Ca
     page.get_by_role("button", name="Turn on backups").click()
     page.get_by_role("dialog").get_by_role("button", name="Turn on").click()
     wait_for(lambda: api.call("GET", f"services/{service}/volume-backups/")["results"], "the first backup", 120)
-    page.get_by_role("button", name="Run a drill").click()
+    page.get_by_role("button", name="Test restore").click()
     expect(page.get_by_role("cell", name=re.compile(r"Passed .*: [0-9\s]+ rows"))).to_be_visible()
 
     page.get_by_role("row").get_by_role("button", name="Restore").click()

@@ -72,7 +72,7 @@ def test_a_cluster_with_services_is_removed_only_once_its_name_is_typed(
     choose(page, "Remove")
     dialog = page.get_by_role("dialog")
     expect(dialog.locator("p.gap-top > b")).to_contain_text("1 service", timeout=PATIENT)
-    remove = dialog.get_by_role("button", name="Remove and forget its services")
+    remove = dialog.get_by_role("button", name="Remove and stop managing its services")
     expect(remove).to_be_disabled()
     dialog.get_by_label("Type leaving to confirm").fill("leaving")
     remove.click()

@@ -131,3 +131,28 @@ def test_a_running_install_is_cancelled_and_says_what_is_left(
     expect(page.get_by_role("main")).to_contain_text(revision_applied(1, "stopped"))
     api.behave(cluster, ready_seconds=1)
     assert seat.troubles == []
+
+
+def test_after_a_failed_change_the_header_says_what_runs_and_offers_a_rollback(
+    sit: Callable[..., Seat], api: Any, org: str
+) -> None:
+    cluster = api.practice(org, "changes")
+    service = api.finished(api.install(org, "postgresql", "orders", cluster))["subject"]["id"]
+    api.behave(cluster, fail="image_pull")
+    failed = api.finished(api.call("PATCH", f"services/{service}/", {"values": {"replicas": 2}, "merge": True}))
+    seat = sit()
+    page = seat.open(f"/o/{org}/services/{service}")
+    main = page.get_by_role("main")
+    expect(main).to_contain_text(re.compile("Small, 1 server · package [^ ]+ · requested: 2 servers"), timeout=PATIENT)
+    expect(main.get_by_text(failed["error"]["title"])).to_have_count(1)
+    note = page.get_by_role("region", name=operation_title("change", "orders", "failed", applied=failed["applied"]))
+    expect(note.locator(".btn")).to_have_text(["Retry", "Roll back", "View details"])
+
+    api.behave(cluster, fail=None)
+    note.get_by_role("button", name="Roll back").click()
+    page.get_by_role("dialog").get_by_role("button", name="Roll back").click()
+    expect(page.get_by_role("heading", level=1)).to_have_text(operation_title("rollback", "orders"), timeout=PATIENT)
+    seat.open(f"/o/{org}/services/{service}")
+    expect(main).to_contain_text("Small, 1 server")
+    expect(main).not_to_contain_text("requested:")
+    assert seat.troubles == []

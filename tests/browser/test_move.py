@@ -34,7 +34,7 @@ def test_a_database_and_a_stack_move(api, portal, sit, tmp_path):
     aw.wait_for(lambda: aw.json("backups", "list", "orders")["results"], 120, "the first backup")
     page = seat.open(f"/o/{org}/services/{orders}/settings/availability")
     page.get_by_role("button", name="Move to another cluster").click()
-    expect(dialog).to_contain_text("A standby takes over")
+    expect(dialog).to_contain_text("A standby is promoted")
     assert seat.overflow() <= 0 and seat.violations("dark") == []
     dialog.get_by_role("button", name="Move").click()
     expect(page.get_by_role("heading", name="orders has moved")).to_be_visible(timeout=WAIT)

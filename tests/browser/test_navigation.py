@@ -19,7 +19,7 @@ WAYS = {
     "alert channels": (["Settings", "Notification channels"], ["More", "Settings", "Notification channels"]),
     "repositories": (["Settings", "Repositories and registries"], ["More", "Settings", "Repositories and registries"]),
     "tokens": (["You:", "API tokens"], ["More", "API tokens"]),
-    "kept volumes": (["Services", "Kept volumes"], ["Services", "Kept volumes"]),
+    "retained volumes": (["Services", "Retained volumes"], ["Services", "Retained volumes"]),
 }
 # The former URL, today's URL, and the page's title.
 MOVED = [
@@ -38,7 +38,7 @@ MOVED = [
 KEPT = {
     "/o/{org}/activity?q=practice": "Activity",
     "/o/{org}/services?state=uninstalled": "Services",
-    "/o/{org}/volumes": "Kept volumes",
+    "/o/{org}/volumes": "Retained volumes",
     "/o/{org}/usage": "Usage",
     "/o/{org}/publish": "Publish packages",
     "/o/{org}/clusters/{cluster}?do=rename": "first",
@@ -76,7 +76,7 @@ def test_a_new_user_finds_things_within_three_clicks(
         "alert channels": seat.page.get_by_role("button", name="Add a channel"),
         "repositories": seat.page.get_by_role("button", name="Add a repository"),
         "tokens": seat.page.get_by_role("button", name="New token"),
-        "kept volumes": seat.page.get_by_role("heading", name=area_text("volumes", "volumeTexts.empty")),
+        "retained volumes": seat.page.get_by_role("heading", name=area_text("volumes", "volumeTexts.empty")),
     }
     for sought, (on_desktop, on_phone) in WAYS.items():
         page = seat.open(f"/o/{names['org']}")

@@ -72,7 +72,7 @@ PAGES = {
     "backup storage": "/o/{org}/settings/backup-storage",
     "service accounts": "/o/{org}/settings/service-accounts",
     "sign-in of the command line": "/device",
-    "kept volumes": "/o/{org}/volumes",
+    "retained volumes": "/o/{org}/volumes",
     "connect a cluster": "/o/{org}/clusters/new",
     "alerts": "/o/{org}/inbox",
     "alerts of nobody yet": "/o/{empty}/inbox",

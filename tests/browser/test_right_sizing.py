@@ -41,7 +41,7 @@ def test_advice_is_applied_with_its_plan_and_availability_is_shown(
     card = page.get_by_role("region", name="Right-sizing")
     expect(card).to_contain_text("CPU of postgresql", timeout=WAIT)
     assert seat.overflow() <= 0 and seat.violations("dark") == []
-    card.get_by_role("button", name="Apply the advice").click()
+    card.get_by_role("button", name="Apply the recommendation").click()
     dialog = page.get_by_role("dialog")
     expect(dialog).to_contain_text("resources.cpu", timeout=WAIT)
     dialog.get_by_role("button", name="Apply", exact=True).click()
@@ -57,6 +57,6 @@ def test_advice_is_applied_with_its_plan_and_availability_is_shown(
 
     assert re.search(r"Availability +[\d.]+ % in the last 30 days: observed for \d+ ", run("show"))
     page = seat.open(f"/o/{org}/services/{service}")
-    shown = like(area_text("services", "serviceTexts.availability", ANY, 30))
+    shown = like(area_text("services", "serviceTexts.uptime", ANY, f"since {ANY}", ""))
     expect(page.get_by_role("region", name="Current state")).to_contain_text(shown)
     assert seat.troubles == []

@@ -76,8 +76,8 @@ def test_a_visitor_gets_from_a_package_to_its_install_form(
         page.get_by_text("The sign-up settings were saved.").wait_for()
         problems += layout_problems(administrator, tmp_path / "settings")
         press(administrator.open("/admin/people?q=ada"), "Actions for ada@example.org")
-        page.get_by_role("menuitem", name="Lift sign-up limits").click()
-        press(page, "Lift limits")
+        page.get_by_role("menuitem", name="Remove sign-up limits").click()
+        press(page, "Remove limits")
         page.get_by_text("sign-up limits", exact=True).wait_for(state="detached")
         assert problems + ada.faults() + administrator.faults() == []
 

@@ -40,7 +40,7 @@ def test_a_standby_is_created_and_promoted(api: Api, portal: Portal, sit: Callab
     assert "following" in aw.run("standbys", "list", "orders")
     assert "PostgreSQL (standby)" in aw.run("services", "list")
     assert "Subscriptions are disabled" in aw.run("backups", "restore", source, "--as", "then", "--dry-run")
-    seat.open(f"/o/{org}/services/{source}/backups").get_by_role("button", name="Restore").first.click()
+    seat.open(f"/o/{org}/services/{source}/backups").get_by_role("button", name="Restore", exact=True).first.click()
     expect(dialog.get_by_role("list")).to_contain_text("Subscriptions are disabled")
     assert seat.overflow() <= 0 and seat.violations("light") == []
     seat.open(f"/o/{org}/services")
@@ -51,15 +51,15 @@ def test_a_standby_is_created_and_promoted(api: Api, portal: Portal, sit: Callab
     failed = aw.json("standbys", "promote", "orders", "--yes", "--wait", code=None)
     assert failed["error"]["code"] == "standby.unavailable"
     api.behave(clusters["south"], fail=None)
-    seat.open(tab).get_by_role("button", name="Take over").click()
+    seat.open(tab).get_by_role("button", name="Promote").click()
     expect(dialog.get_by_role("checkbox")).not_to_be_checked()
     expect(dialog.get_by_role("list")).to_contain_text("Unlogged tables")
-    dialog.get_by_role("button", name="Take over").click()
-    expect(page.get_by_role("heading", name="orders has taken over")).to_be_visible(timeout=WAIT)
+    dialog.get_by_role("button", name="Promote").click()
+    expect(page.get_by_role("heading", name="orders is promoted")).to_be_visible(timeout=WAIT)
 
     seat.open(tab).get_by_role("button", name="Release this service").click()
     dialog.get_by_role("textbox").fill("orders")
     assert seat.overflow() <= 0 and seat.violations("light") == []
     dialog.get_by_role("button", name="Release").click()
-    expect(page.get_by_role("heading", name="orders admits clients again")).to_be_visible(timeout=WAIT)
+    expect(page.get_by_role("heading", name="orders accepts clients again")).to_be_visible(timeout=WAIT)
     assert seat.troubles == []

@@ -14,7 +14,7 @@ test('only categories with services have a view, and it filters on the server', 
     'Data',
     'Stacks',
     'Recently deleted',
-    'Kept volumes',
+    'Retained volumes',
   ])
   expect(views.getByRole('link', { current: 'page' })).toHaveTextContent('All')
   await user.click(data)

@@ -120,7 +120,7 @@ test('a copy says what it holds back, and a member accepts the credentials', asy
   answer('get', 'environments/production/', { ...environment('production', { is_copy: true }), services, held })
   const accepted = answer('post', 'environments/production/accept-credentials/', {}, 202)
   const { user } = renderAt('/o/tern/projects/shop')
-  expect(await screen.findByRole('region', { name: 'Held work' })).toHaveTextContent(/PAY.*the worker mail/)
+  expect(await screen.findByRole('region', { name: 'Paused workers' })).toHaveTextContent(/PAY.*the worker mail/)
   await user.click(await button('Accept the credentials'))
   await user.click(await button('Accept and start'))
   await waitFor(() => expect(accepted).toHaveLength(1))
@@ -142,7 +142,7 @@ test('saving the settings of previews keeps the stored token and secrets', async
   answer('post', 'environments/production/copy/', { namespace: 'n', services: [] })
   const saved = answer('put', 'environments/production/previews/', previews)
   const { user } = renderAt('/o/tern/projects/shop?do=previews')
-  await user.type(await screen.findByLabelText('Most previews at once'), '0')
+  await user.type(await screen.findByLabelText('Maximum concurrent previews'), '0')
   await user.click(inDialog('Remove MODE'))
   await user.type(screen.getByLabelText(/^Variables for forks/), 'THEME, web/PAY')
   await user.click(inDialog('Save'))
@@ -170,7 +170,7 @@ test.each([
 })
 
 test.each([
-  ['forget', 'Forget', 'environments/production/', '/o/tern/projects/shop'],
+  ['forget', 'Remove from the project', 'environments/production/', '/o/tern/projects/shop'],
   ['delete', 'Delete', 'projects/p1/', '/o/tern/projects'],
 ])('%s asks first, and then leaves the page', async (dialog, verb, address, landing) => {
   const deleted = answer('delete', address, null, 204)

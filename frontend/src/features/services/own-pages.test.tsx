@@ -60,6 +60,6 @@ test('the overview of a model has the waiting sign-off, the first snippet and th
   renderAt(address)
   expect(await screen.findByText('Version 4 is waiting for sign-off.')).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'Review it' })).toHaveAttribute('href', `${address}/versions`)
-  expect(screen.getByRole('region', { name: 'A request to try' })).toHaveTextContent('the first request')
+  expect(screen.getByRole('region', { name: 'Example request' })).toHaveTextContent('the first request')
   expect(screen.getByRole('region', { name: 'Traffic' })).toHaveTextContent('Version 3')
 })

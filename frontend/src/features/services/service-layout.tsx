@@ -24,11 +24,14 @@ import { EnvironmentOfService } from '../projects'
 import { ManagedByProvider, ManagementNotices, managementQuery } from '../support'
 import { copiesQuery } from './api/copies'
 import { connectionQuery } from './api/get-connection'
+import { historyQuery } from './api/get-history'
+import { objectsQuery } from './api/get-objects'
 import { proceduresQuery } from './api/procedures'
 import { protectionQuery } from './api/protection'
 import { ByName } from './components/by-name'
 import { CheckDialog } from './components/check-dialog'
 import { ExportDialog } from './components/export-dialog'
+import { FailureNote } from './components/failure-note'
 import { LabelTags } from './components/label-tags'
 import { LabelsDialog } from './components/labels-dialog'
 import { MoveDialog } from './components/move-dialog'
@@ -43,7 +46,7 @@ import { UninstalledNote } from './components/uninstalled-note'
 import { VersionNotice } from './components/version-notice'
 import { ImportCard } from './imports/import-card'
 import { SourceDialog } from './imports/source-dialog'
-import { healthView, sizeSummary } from './rules/facts'
+import { hasUnfinishedRequest, headerFacts, healthView } from './rules/facts'
 import { tabPaths, tabsOf } from './rules/tabs'
 import { useDialog } from './use-dialog'
 
@@ -118,6 +121,10 @@ function CopyRole({ service, org }: { service: Service; org: string }): ReactEle
 }
 
 function Head({ service, org, canConnect }: { service: Service; org: string; canConnect: boolean }): ReactElement {
+  const enabled = hasUnfinishedRequest(service) && service.installed
+  const workloads = useQuery({ ...objectsQuery(service.id), enabled }).data?.workloads
+  const revisions = useQuery({ ...historyQuery(service.id), enabled }).data
+  const facts = headerFacts(service, workloads, revisions)
   return (
     <PageHead
       title={service.name}
@@ -129,12 +136,13 @@ function Head({ service, org, canConnect }: { service: Service; org: string; can
       acts={<ServiceActions service={service} org={org} canConnect={canConnect} />}
       lead={
         <>
-          {softwareName(service.package.title, service.server_version)} on{' '}
+          {softwareName(service.package.title, facts.serverVersion)} on{' '}
           <Link to="/o/$org/clusters/$id" params={{ org, id: service.cluster.id }}>
             {service.cluster.name}
           </Link>
-          <PracticeTag cluster={service.cluster} /> · {sizeSummary(service)} ·{' '}
-          <small>{packageVersionText(service.version)}</small>
+          <PracticeTag cluster={service.cluster} /> · {facts.size && `${facts.size} · `}
+          <small>{packageVersionText(facts.version)}</small>
+          {facts.requested && ` · requested: ${facts.requested}`}
           {service.is_standby && (
             <>
               {' '}
@@ -198,23 +206,9 @@ export function ServiceLayout(): ReactElement {
               </ButtonLink>
             </section>
           )}
-          {service.operation &&
-            (service.operation.state === 'failed' || service.operation.state === 'cancelled') &&
-            service.state === 'present' && (
-              <section className={`note v-${service.operation.state === 'failed' ? 'failed' : 'suspended'}`}>
-                <div className="grow">
-                  <p>
-                    <b>{operationTitle(service.operation)}</b>
-                  </p>
-                  {service.operation.state === 'failed' && service.operation.error && (
-                    <p className="dim break">{service.operation.error.title}</p>
-                  )}
-                </div>
-                <ButtonLink small to="/o/$org/operations/$id" params={{ org, id: service.operation.id }}>
-                  View details
-                </ButtonLink>
-              </section>
-            )}
+          {service.operation && hasUnfinishedRequest(service) && (
+            <FailureNote service={service} operation={service.operation} org={org} />
+          )}
           {service.state === 'uninstalled' && <UninstalledNote service={service} org={org} />}
           <ManagementNotices service={service.id} />
           <VersionNotice service={service} org={org} />

@@ -903,7 +903,7 @@ describe('values', () => {
     await user.click(await screen.findByRole('textbox', { name: 'Values as YAML' }))
     await user.paste('replicas: 5\n')
     expect(await screen.findByRole('spinbutton', { name: 'Brokers' })).toHaveValue(5)
-    await user.click(screen.getByRole('button', { name: 'Difference' }))
+    await user.click(screen.getByRole('button', { name: 'Diff' }))
     expect(await screen.findByLabelText('Values that differ from the defaults')).toHaveTextContent(
       /- replicas: 3\s*\+ replicas: 5/,
     )
@@ -921,13 +921,13 @@ describe('uninstall', () => {
     const dialog = await screen.findByRole('dialog')
     await within(dialog).findByText('Deleted')
     expect(listed(dialog, 'Deleted')).toEqual(['StatefulSet orders', 'Service orders'])
-    expect(listed(dialog, 'Kept')).toEqual([
+    expect(listed(dialog, 'Retained')).toEqual([
       'PersistentVolumeClaim data-orders-0 · 20 GiB',
       'Job prepare Made by a hook of the package.',
     ])
     await user.click(within(dialog).getByRole('radio', { name: /Delete the data now/ }))
     expect(listed(dialog, 'Deleted')).toContain('PersistentVolumeClaim data-orders-0 · 20 GiB')
-    expect(listed(dialog, 'Kept')).toEqual(['Job prepare Made by a hook of the package.'])
+    expect(listed(dialog, 'Retained')).toEqual(['Job prepare Made by a hook of the package.'])
     expect(await violations()).toEqual([])
   })
   test('of a service that was never installed only removes it from the list', async () => {
@@ -1082,7 +1082,7 @@ describe('the web pages of a service', () => {
     const planned = answer('post', 'services/s1/plan/', { id: 'o9', state: 'succeeded', result })
     const changed = answer('patch', 'services/s1/', { id: 'o10', kind: 'change', state: 'queued', subject: null }, 202)
     const { user } = renderAt('/o/tern/services/s1/settings/networking')
-    await user.click(await screen.findByRole('button', { name: 'Share the address' }))
+    await user.click(await screen.findByRole('button', { name: 'Expose on a domain' }))
     await user.click(screen.getByRole('button', { name: 'Continue' }))
     expect(screen.getByText(serviceTexts.wrongHost)).toBeVisible()
     await user.type(screen.getByLabelText('Domain'), 'https://a.test/')
@@ -1097,7 +1097,7 @@ describe('the web pages of a service', () => {
     expect(await screen.findByText('No controller.')).toBeVisible()
     const asked = { host: 'a.test', issuer: 'letsencrypt', issuer_kind: 'ClusterIssuer' }
     expect(planned[0]?.body).toEqual({ domain: asked, merge: true })
-    await user.click(screen.getByRole('button', { name: 'Share' }))
+    await user.click(screen.getByRole('button', { name: 'Expose' }))
     await waitFor(() => expect(changed[0]?.body).toEqual({ domain: asked }))
   })
 

@@ -177,7 +177,7 @@ const scaling = [
   },
 ]
 
-test('a stack moves to another plan, or some of its services are scaled', async () => {
+test('a stack moves to another plan, and Enter confirms it', async () => {
   answer('get', 'stacks/k1/', { ...stack, members: [member('kafka', 'Kafka', { scaling })] })
   answer('get', 'catalog/packages/data-stack/', {
     name: 'data-stack',
@@ -196,7 +196,7 @@ test('a stack moves to another plan, or some of its services are scaled', async 
   await user.click(dialog.getByRole('radio', { name: /Large/ }))
   await user.click(dialog.getByRole('radio', { name: /As in the plan/ }))
   expect(await violations()).toEqual([])
-  await user.click(dialog.getByRole('button', { name: 'Change' }))
+  await user.keyboard('{Enter}')
   await waitFor(() => expect(path()).toBe('/o/tern/operations/o2'))
   expect(calls[0]?.body).toEqual({ plan: 'large', sizes: 'plan' })
 })

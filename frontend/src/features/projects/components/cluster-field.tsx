@@ -20,6 +20,7 @@ export function ClusterField({ value, onChange }: { value: string; onChange: (id
     <div className={`field${error ? ' err' : ''}`}>
       <label htmlFor={id}>Cluster</label>
       <select id={id} className="in" required value={value} onChange={(event) => onChange(event.target.value)}>
+        {!data && !error && <option value="">Loading…</option>}
         {clusters?.map((one) => (
           <option key={one.id} value={one.id}>
             {one.name}

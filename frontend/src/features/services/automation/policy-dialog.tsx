@@ -38,11 +38,12 @@ export function PolicyDialog({
   onClose: () => void
 }): ReactElement {
   const { service } = useService()
-  const [spec, setSpec] = useState(() => policy?.spec ?? form.initial(service, options))
+  const [initial] = useState(() => policy?.spec ?? form.initial(service, options))
+  const [spec, setSpec] = useState(initial)
   const [settled] = useDebouncedValue(spec, 400)
   const preview = useQuery(previewQuery(service.id, form.kind, settled))
   const save = useSavePolicy(service.id)
-  const error = save.error ?? preview.error
+  const error = save.error ?? (settled === initial ? null : preview.error)
   const set = (change: Values) => {
     save.reset()
     setSpec((before) => ({ ...before, ...change }))

@@ -7,6 +7,7 @@ import { Empty, QueryView, Skeleton, SkeletonCard } from '../../../components/st
 import { TableHead } from '../../../components/table-head'
 import { Instant, TimeAgo } from '../../../components/time'
 import { bindableLabel, bindableQuery } from '../../../lib/bindable'
+import { count } from '../../../lib/format'
 import { isActive } from '../../../lib/operations'
 import { useMayChange, useMayOperate } from '../../../lib/session'
 import { proceduresQuery } from '../api/procedures'
@@ -69,7 +70,7 @@ function Settings({ backups }: { backups: Backups }): ReactElement {
         {backups.keep !== null && (
           <>
             <dt>Retention</dt>
-            <dd>The newest {backups.keep}</dd>
+            <dd>The newest {count(backups.keep, 'backup')}</dd>
           </>
         )}
       </dl>

@@ -39,7 +39,7 @@ test('an owner chooses an object store as the storage', async () => {
   expect(await violations()).toEqual([])
   await user.click(screen.getByRole('button', { name: 'Save' }))
   await waitFor(() => expect(saved[0]?.body).toEqual({ service: 'f1', is_moved: false }))
-  await screen.findByText(/works from home/)
+  await screen.findByText(/tested from home/)
 })
 
 test('a bucket that refuses is quoted, and can be saved without a check', async () => {
@@ -55,7 +55,7 @@ test('a bucket that refuses is quoted, and can be saved without a check', async 
   await user.click(screen.getByRole('button', { name: 'Save' }))
   await screen.findByText(error.detail)
   expect(saved).toEqual([])
-  await user.selectOptions(screen.getByLabelText('Try it from'), 'nowhere')
+  await user.selectOptions(screen.getByLabelText('Test from'), 'nowhere')
   await user.click(screen.getByRole('button', { name: 'Save' }))
   await screen.findByText(/It was not checked/)
   expect(saved[0]?.body).toEqual({ service: 'f1', is_moved: false })
@@ -140,6 +140,21 @@ test('an archive is restored to a second', async () => {
   fireEvent.change(screen.getByLabelText('Time'), { target: { value: '2026-01-22T08:00:01' } })
   await user.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Restore' }))
   const at = new Date('2026-01-22T08:00:01').toISOString().replace('.000', '')
+  await waitFor(() => expect(restored[0]?.body).toMatchObject({ at }))
+})
+
+test('the retention is that of the service, and a restore to a point in time starts beside it', async () => {
+  const at = '2026-01-21T03:00:40Z'
+  given('on', [row('Archive', at)], true)
+  const volume_backups = { state: 'on', detail: '', schedule: '0 3 * * *', last_at: at, is_continuous: true }
+  answer('get', 'services/s1/protection/', { ...protection, backups: { state: 'off', keep: 12 }, volume_backups })
+  const restored = answer('post', 'services/s1/volume-backups/restore/', { id: 'o9' }, 202)
+  const { user } = renderAt(address)
+  const retention = (await screen.findByText('Retention')).nextElementSibling as HTMLElement
+  expect(retention).toHaveTextContent(/^12 days/)
+  await user.click(within(retention).getByRole('button', { name: 'Restore to a point in time' }))
+  expect(screen.getByLabelText('A point in time')).toBeChecked()
+  await user.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Restore' }))
   await waitFor(() => expect(restored[0]?.body).toMatchObject({ at }))
 })
 

@@ -15,6 +15,7 @@ import { backupStorageQuery, storageTexts } from '../../../lib/backup-storage'
 import { bytes, fullTime } from '../../../lib/format'
 import { isActive } from '../../../lib/operations'
 import { useMayChange, useMayOperate, useRole } from '../../../lib/session'
+import { protectionQuery } from '../api/protection'
 import { type BackupAction, useBackupAction, volumeBackupsQuery } from '../api/volume-backups'
 import { useService } from '../use-service'
 import { DownloadCard } from './download-card'
@@ -123,10 +124,11 @@ function Cards({
 }: VolumeBackups): ReactElement {
   const { service, org } = useService()
   const storage = useQuery(backupStorageQuery(org)).data
+  const days = useQuery(protectionQuery(service.id)).data?.backups?.keep
   const isOwner = useRole() === 'owner'
   const mayRun = useMayOperate() && service.state === 'present'
   const mayAct = useMayChange() && service.state === 'present'
-  const [dialog, setDialog] = useState<'storage' | 'schedule' | 'hooks' | BackupAction | null>(null)
+  const [dialog, setDialog] = useState<'restore' | 'storage' | 'schedule' | 'hooks' | BackupAction | null>(null)
   const act = useBackupAction(service.id)
   const isContinuous = Boolean(status.is_continuous)
   const givesWay = (action: BackupAction) =>
@@ -203,7 +205,14 @@ function Cards({
             <dt>Schedule</dt>
             <dd>{status.state === 'on' ? `${scheduleText(status.schedule)}, with a weekly test restore` : 'Off'}</dd>
             <dt>Retention</dt>
-            <dd>{isContinuous ? backupTexts.continuousRetention : backupTexts.retention}</dd>
+            <dd className="row">
+              <span>{isContinuous ? backupTexts.continuousRetention(days) : backupTexts.retention}</span>
+              {isContinuous && mayAct && results.length > 0 && (
+                <Button small onClick={() => setDialog('restore')}>
+                  Restore to a point in time
+                </Button>
+              )}
+            </dd>
             <dt>Storage</dt>
             <dd className="break">
               {is_simulated ? (
@@ -218,6 +227,15 @@ function Cards({
         </section>
       )}
       {can_download && <DownloadCard />}
+      {dialog === 'restore' && (
+        <RestoreVolumesDialog
+          service={service}
+          org={org}
+          at={windows.at(-1)?.end ?? results[0]?.taken_at}
+          isContinuous
+          onClose={() => setDialog(null)}
+        />
+      )}
       {dialog === 'storage' && <StorageDialog org={org} onClose={() => setDialog(null)} />}
       {dialog === 'hooks' && <HooksDialog id={service.id} onClose={() => setDialog(null)} />}
       {(dialog === 'turn-on' || dialog === 'turn-off') && (

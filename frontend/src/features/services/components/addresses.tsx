@@ -14,7 +14,6 @@ import { DnsRecords } from './dns-records'
 
 /** A link if the address is a web page. */
 export function AddressRow({ line }: { line: EndpointLine }): ReactElement {
-  
   return (
     <div className="end-pt">
       <span className="faint">{line.title}</span>

@@ -32,7 +32,8 @@ function Select(props: { label: string; name: string; options: Options; onChange
 
 function InstallForm({ org, packages, clusters }: { org: string; packages: Options; clusters: Options }): ReactElement {
   const [chosen, setChosen] = useState(packages[0]?.value ?? '')
-  const plans = useQuery(packageQuery(chosen)).data?.plans ?? []
+  const { data, isLoading } = useQuery(packageQuery(chosen))
+  const plans = (data?.plans ?? []).map(({ name, title, summary }) => ({ value: name, title: `${title}: ${summary}` }))
   const install = useInstallForImport(org)
   const navigate = useNavigate()
   const submit = (event: FormEvent<HTMLFormElement>) => {
@@ -57,11 +58,7 @@ function InstallForm({ org, packages, clusters }: { org: string; packages: Optio
         <Select label="Engine" name="package" options={packages} onChange={setChosen} />
         <Field label="Name" name="name" required errors={fieldErrors(install.error).name} />
         <Select label="Cluster" name="cluster" options={clusters} />
-        <Select
-          label="Plan"
-          name="plan"
-          options={plans.map(({ name, title, summary }) => ({ value: name, title: `${title}: ${summary}` }))}
-        />
+        <Select label="Plan" name="plan" options={isLoading ? [{ value: '', title: 'Loading…' }] : plans} />
         <FormProblem error={install.error} fields={['name']} />
         <Button variant="main" type="submit" busy={install.isPending}>
           Install and choose the source

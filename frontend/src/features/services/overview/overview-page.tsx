@@ -34,7 +34,7 @@ const isNotable = ({ kind, severity, verdict }: TimelineEntry): boolean =>
 
 function State({ service, org }: { service: Service; org: string }): ReactElement {
   const now = useNow()
-const view = healthView(service, now)
+  const view = healthView(service, now)
   return (
     <section className={`card state v-${view.verdict}`} aria-labelledby="state">
       <header>

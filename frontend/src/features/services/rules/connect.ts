@@ -22,14 +22,14 @@ export function webAddress(url: string | undefined): string {
   return url && (scheme === 'https:' || scheme === 'http:') ? url : ''
 }
 
-/** "Address, inside prod-eu" with "host:port"; the name is added only if a scope has several endpoints. */
-export function endpointLines(endpoints: Endpoint[], cluster: string): EndpointLine[] {
+/** "Internal address" with "host:port"; the name is added only if a scope has several endpoints. */
+export function endpointLines(endpoints: Endpoint[]): EndpointLine[] {
   return endpoints.map((endpoint) => {
     const alone = endpoints.filter((other) => other.scope === endpoint.scope).length === 1
-    const where = endpoint.scope === 'inside' ? serviceTexts.inside(cluster) : serviceTexts.outside
+    const title = serviceTexts.addresses[endpoint.scope]
     return {
       key: `${endpoint.name}/${endpoint.scope}/${endpoint.host}/${endpoint.port}`,
-      title: `${alone ? serviceTexts.address : endpoint.name}, ${where}`,
+      title: alone ? title : `${title} (${endpoint.name})`,
       address: endpoint.host.includes(':')
         ? `[${endpoint.host}]:${endpoint.port}`
         : `${endpoint.host}:${endpoint.port}`,

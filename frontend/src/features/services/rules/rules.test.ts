@@ -281,9 +281,9 @@ describe('connect', () => {
     port_forward: 'kubectl port-forward svc/db 5432',
   }
   test('addresses show where they are reachable from', () => {
-    expect(endpointLines(connection.endpoints, 'prod-eu').map((line) => `${line.title}: ${line.address}`)).toEqual([
-      `${serviceTexts.address}, ${serviceTexts.inside('prod-eu')}: db.ns.svc:5432`,
-      `${serviceTexts.address}, ${serviceTexts.outside}: [2001:db8::1]:5432`,
+    expect(endpointLines(connection.endpoints).map((line) => `${line.title}: ${line.address}`)).toEqual([
+      'Internal address: db.ns.svc:5432',
+      'External address: [2001:db8::1]:5432',
     ])
   })
   test('only web addresses can be opened', () => {

@@ -44,9 +44,7 @@ export const serviceTexts = {
   podsInZones: (pods: number, nodes: number, zones: number) =>
     `${count(pods, 'pod')} on ${count(nodes, 'node')} in ${zones} zones`,
   objectsChange: (objects: number) => `${objects} ${pluralize(objects, 'object changes', 'objects change')}`,
-  address: 'Address',
-  inside: (cluster: string) => `inside ${cluster}`,
-  outside: 'from outside',
+  addresses: { inside: 'Internal address', outside: 'External address' },
   foundAutomatically: 'found automatically',
   usedBy: 'Used by',
   upToDate: 'up to date',
@@ -71,9 +69,11 @@ export const serviceTexts = {
   noMonitoring: 'Graphs need monitoring on this cluster.',
   adviceStays: 'The amounts are saved as custom values, and stay when you change the plan.',
   whoMayApplyAdvice: 'Owners and members can apply it.',
-  availability: (percent: number, days: number) => `${percent} % available in the last ${days} days`,
-  observed: (observed: string, down: string) => `observed for ${observed}, ${down ? `down for ${down}` : 'never down'}`,
-  availabilityUnknown: 'Its availability is measured once it runs.',
+  uptime: (percent: number, period: string, down: string) =>
+    `Uptime ${percent} % ${period}${down && `, down for ${down}`}.`,
+  lastDays: (days: number) => `in the last ${days} days`,
+  observed: (time: string) => `Monitored for ${time} of that time.`,
+  availabilityUnknown: 'Uptime is measured once it runs.',
 }
 
 /** What a plan does to an object. */

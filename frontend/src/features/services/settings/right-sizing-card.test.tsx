@@ -20,11 +20,16 @@ test('without monitoring it says so, leads to it, and still advises after a kill
   const link = await card.findByRole('link', { name: 'Set up monitoring' })
   expect(link).toHaveAttribute('href', '/o/tern/services/s1/metrics')
   expect(card.getByRole('row', { name: /Memory of db/ })).toHaveTextContent('1 GiB–1.5 GiBIt was killed.')
-  expect(card.getByRole('button', { name: 'Apply the advice' })).toBeEnabled()
+  expect(card.getByRole('button', { name: 'Apply the recommendation' })).toBeEnabled()
 })
 
-test('availability says how long the service was observed', () => {
+test('uptime names its period, and the monitored time if that is much shorter', () => {
   const measured = { days: 30, percent: 99.94, observed_seconds: 12 * 86_400, down_seconds: 540 }
-  expect(availabilityText(measured)).toContain(serviceTexts.observed('12 days', '9 min'))
+  const gaps = 'Uptime 99.94 % in the last 30 days, down for 9 min. Monitored for 12 days of that time.'
+  const now = new Date('2026-11-21T01:45:00').getTime()
+  expect(availabilityText(measured)).toBe(gaps)
+  expect(availabilityText(measured, { at: '2026-01-01T00:00:00', now })).toBe(gaps)
+  const young = { days: 30, percent: 100, observed_seconds: 280, down_seconds: 0 }
+  expect(availabilityText(young, { at: '2026-11-21T01:40:00', now })).toBe('Uptime 100 % since 01:40.')
   expect(availabilityText({ ...measured, percent: null })).toBe(serviceTexts.availabilityUnknown)
 })

@@ -46,6 +46,7 @@ export function ChangeDialog({
       title={`Change ${stack.name}`}
       opened={opened}
       onClose={close}
+      isForm
       footer={
         <>
           <span className="grow small dim" role="status">
@@ -53,6 +54,7 @@ export function ChangeDialog({
           </span>
           <Button onClick={close}>Cancel</Button>
           <Button
+            type="submit"
             variant="main"
             disabled={!request}
             busy={change.isPending}

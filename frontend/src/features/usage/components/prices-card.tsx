@@ -88,7 +88,8 @@ function Prices({ provider, name }: { provider: string; name: string }): ReactEl
 }
 
 export function PricesCard({ provider }: { provider: string }): ReactElement {
-  const packages = useQuery(providerPackagesQuery(provider)).data ?? []
+  const query = useQuery(providerPackagesQuery(provider))
+  const packages = query.data ?? []
   const [chosen, setChosen] = useState('')
   const [isOpen, setIsOpen] = useState(false)
   const name = chosen || packages[0]?.package.name
@@ -116,11 +117,23 @@ export function PricesCard({ provider }: { provider: string }): ReactElement {
           </span>
         )}
       </header>
-      {name ? (
-        <Prices provider={provider} name={name} />
-      ) : (
-        <p className="pad dim">Packages that you publish can have prices.</p>
-      )}
+      <QueryView
+        query={query}
+        what="the packages"
+        skeleton={
+          <div className="pad">
+            <Skeleton height="4rem" />
+          </div>
+        }
+      >
+        {() =>
+          name ? (
+            <Prices provider={provider} name={name} />
+          ) : (
+            <p className="pad dim">Packages that you publish can have prices.</p>
+          )
+        }
+      </QueryView>
       {isOpen && name && <PriceDialog provider={provider} name={name} onClose={() => setIsOpen(false)} />}
     </section>
   )

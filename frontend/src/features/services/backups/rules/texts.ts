@@ -1,4 +1,6 @@
 /** UI strings for the backups page. */
+import { count } from '../../../../lib/format'
+
 export const backupTexts = {
   otherValues: 'Optional, as YAML. They are merged over the values that it inherits.',
   off: (service: string) => `${service} has no backups`,
@@ -9,7 +11,7 @@ export const backupTexts = {
     'With backups, all writes are archived and encrypted, so you can restore to any point in time. A test restore runs weekly.',
   continuous: 'Later writes are archived too. The latest restorable time is updated every ten minutes.',
   download: 'A dump of the current data, in the engine’s standard format. The download is recorded in the audit trail.',
-  continuousRetention: 'The backups of the last days, with all writes since',
+  continuousRetention: (days?: number | null) => (days ? count(days, 'day') : 'Set by the package'),
   restarts: 'Its servers restart once, which closes their connections. Existing backups stay.',
   momentRestored: (service: string) =>
     `A new service gets the data, values and passwords that ${service} had at that time. ${service} is not changed.`,
