@@ -37,10 +37,10 @@ def request_furnish(organization: Organization, user: User) -> Operation:
     if last and last.kind == selectors.FURNISH and last.state in ACTIVE:
         return last
     if cluster := selectors.cluster_of(organization):
-        plans.note(cluster, NAME, "Furnish the sample project again")
+        plans.note(cluster, NAME, "Create the missing parts of the sample project")
     write_audit(organization, user, "sample.furnish", _subject(organization))
     return operations.request(
-        kind=selectors.FURNISH, organization=organization, summary="Furnish", subject=_subject(organization),
+        kind=selectors.FURNISH, organization=organization, summary="Create", subject=_subject(organization),
         requested_by=user, supersede=False,
     )  # fmt: skip
 
@@ -88,7 +88,7 @@ def request_removal(organization: Organization, user: User) -> Operation:
     running = last if last and last.state in ACTIVE else None
     if running and running.kind == selectors.REMOVE:
         return running
-    if not (cluster or running or selectors.project_of(organization)):
+    if not (cluster or running or selectors.project_of(organization) or selectors.provider_of(organization)):
         raise errors.no_sample()
     if cluster and (others := organization.projects.filter(is_sample=False, environments__cluster=cluster)):
         raise errors.used_by(sorted({project.name for project in others}))

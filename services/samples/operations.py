@@ -2,20 +2,26 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
+import yaml
 from django.utils import timezone
 
 from anywhere.accounts.models import User
-from anywhere.clusters.errors import cluster_was_removed
-from anywhere.clusters.models import ClusterState
+from anywhere.clusters import practice
+from anywhere.clusters.errors import PracticeUnavailable, cluster_was_removed
+from anywhere.clusters.models import Cluster, ClusterState
+from anywhere.lib.errors import UserFault
 from anywhere.operations.errors import Cancelled, CheckAgain, OperationFailed
 from anywhere.operations.models import Operation
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.backups import actions as backups
 from services.backups.models import BackupSchedule, VolumeRepository
+from services.builds import actions as builds
+from services.builds.selectors import recipe_of
 from services.core.models import Service
 from services.core.operations import children
 from services.model_releases.models import ModelGate, ModelStage
@@ -23,23 +29,27 @@ from services.model_releases.operations.look import look
 from services.projects.actions.requests import lock_projects
 from services.projects.models import Environment
 from services.projects.selectors.project_details import services_in
-from services.samples import actions, selectors
+from services.samples import actions, provider, selectors
 from services.sets.actions.requests import SetRequest, request_apply
 
 FILE = Path(__file__).with_name("sample.yaml")
-SET, DATABASE, MODEL = "anywhere-sample", "orders", "recommender"
-KEPT = "What has succeeded stays. Furnish the sample again to continue, or remove it."
+SET, APP, DATABASE, MANAGED, MODEL = "anywhere-sample", "web", "orders", "cache", "recommender"
+KEPT = "The parts that were created remain. Create the sample again to continue, or remove it."
+QUICK_SECONDS = 0.5
 STEPS = (
     ("cluster", "Create a practice cluster"),
-    ("services", "Install an app, its database, Kafka and a model server"),
+    ("provider", "Publish the package of a sample provider"),
+    ("services", "Install an app, its database, a streaming pipeline and a model server"),
     ("backup", "Back up the database"),
+    ("deploy", "Deploy a new commit of the app"),
+    ("managed", "Let the provider restart the managed service"),
     ("model", "Wait for the first version of the model"),
 )
 
 
 @handler(selectors.FURNISH, steps=STEPS, deadline_seconds=1800, stops_itself=True)
 def furnish(run: Run) -> None:
-    """Make the cluster, apply the set in a project, take a backup, and let the model's first version arrive."""
+    """Make the cluster, apply the set in a project, give it some history, and let the model's first version arrive."""
     organization, user, run.left_behind = run.operation.organization, run.operation.requested_by, KEPT
     children.stop_if_requested(run)
     if user is None:
@@ -50,23 +60,57 @@ def furnish(run: Run) -> None:
         raise children.as_failure(cluster_was_removed("The sample's cluster"))
     with children.unless_stopped(run):
         environment = actions.environment_on(cluster, user)
+    _hurry(run, cluster)
+    children.delegate_in_turn(run, "provider", partial(provider.request_package, organization, user), kind="publish")
     children.delegate_in_turn(run, "services", partial(_apply, environment, user), kind="apply_set")
     services = services_in(cluster.pk, environment.namespace)
-    children.delegate_in_turn(
-        run, "backup", partial(_back_up, services.filter(name=DATABASE).first(), user), kind="back_up"
-    )
+    history = [
+        (step, kind, partial(request, services.filter(name=name).first(), user))
+        for step, kind, name, request in (
+            ("backup", "back_up", DATABASE, _back_up),
+            ("deploy", "change", APP, _deploy),
+            ("managed", "restart", MANAGED, provider.request_action),
+        )
+    ]
+    for step, kind, request in history:  # all at once; a refusal is repeated and reported by its step
+        with suppress(UserFault):
+            if not (run.is_done(step) or children.find(run, kind=kind)):
+                children.start(run, request)
+    for step, kind, request in history:
+        children.delegate_in_turn(run, step, request, kind=kind)
     with run.step("model"):
         if model := services.filter(name=MODEL).first():
             _wait_for_version(model)
+    if "ready_seconds" in run.checkpoint:
+        practice.configure(cluster.practice_id, {"ready_seconds": run.checkpoint["ready_seconds"]})
     services.filter(managed_by__name=SET).update(managed_by=None)  # nobody has its file, so people change it by hand
     run.result = {"project": environment.project.name}
 
 
+def _hurry(run: Run, cluster: Cluster) -> None:
+    """Let pods start faster for now, since ten services wait for each other. The checkpoint has the usual time."""
+    if "ready_seconds" not in run.checkpoint:
+        with suppress(PracticeUnavailable):  # the next step reports that
+            run.save_checkpoint(ready_seconds=practice.read(cluster.practice_id)["ready_seconds"])
+            practice.configure(cluster.practice_id, {"ready_seconds": QUICK_SECONDS})
+
+
 def _apply(environment: Environment, user: User) -> Operation | None:
-    place = f"cluster: {environment.cluster_id}\nnamespace: {environment.namespace}"
-    text = f"apiVersion: anywhere/v1\nkind: Set\nname: {SET}\n{place}\n---\n{FILE.read_text()}"
-    files = [{"name": FILE.name, "text": text}]
-    return request_apply(environment.project.organization, user, SetRequest(files)).operation
+    organization, documents = environment.project.organization, list(yaml.safe_load_all(FILE.read_text()))
+    existing = services_in(environment.cluster_id, environment.namespace).filter(name=MANAGED).first()
+    document = next(one for one in documents if one["name"] == MANAGED)
+    if existing:  # its package cannot change, and a grant that has ended stays so
+        document["package"] = existing.package.reference
+    elif package := provider.offer(organization, user):
+        document |= {"package": package, "managed": True}
+    place = {"cluster": str(environment.cluster_id), "namespace": environment.namespace}
+    text = yaml.safe_dump_all([{"apiVersion": "anywhere/v1", "kind": "Set", "name": SET, **place}, *documents])
+    return request_apply(organization, user, SetRequest([{"name": FILE.name, "text": text}])).operation
+
+
+def _deploy(app: Service | None, user: User) -> Operation | None:
+    """Return a second deployment, so that there is one to roll back to."""
+    return builds.request_deploy(app, user) if app and recipe_of(app) and app.builds.count() < 2 else None
 
 
 def _back_up(database: Service | None, user: User) -> Operation | None:
@@ -84,10 +128,12 @@ def _wait_for_version(model: Service) -> None:
 
 
 @handler(
-    selectors.REMOVE, steps=(("cluster", "Remove the cluster"), ("project", "Delete the project")), deadline_seconds=600
+    selectors.REMOVE,
+    steps=(("cluster", "Remove the cluster"), ("project", "Delete the project and its provider")),
+    deadline_seconds=600,
 )
 def remove(run: Run) -> None:
-    """Wait for the removal of the cluster; then delete the project, and the backups, which were only there."""
+    """Wait for the removal of the cluster; then delete the project, the provider, and the backups of that cluster."""
     organization, user = run.operation.organization, run.operation.requested_by
     if user is None:
         raise Cancelled
@@ -98,3 +144,4 @@ def remove(run: Run) -> None:
         gone = organization.services.filter(cluster__is_sample=True, cluster__state=ClusterState.REMOVED)
         BackupSchedule.objects.filter(service__in=gone).delete()
         VolumeRepository.objects.filter(service__in=gone).delete()
+        provider.delete(organization)

@@ -1,9 +1,12 @@
 apiVersion: anywhere/v1
 kind: App
 name: web
-bindings: {database: orders, kafka: events, model: recommender}
+bindings: {database: orders, cache: cache, kafka: events, model: recommender}
 values:
-  image: {registry: docker.io, repository: nginx/nginx-unprivileged, tag: "1.30.8"}
+  source:
+    git: {url: "https://git.example/shop/web.git", ref: main}
+  env: {SHOP_NAME: Sample shop}
+  ingress: {enabled: true, host: shop.example}
 ---
 apiVersion: anywhere/v1
 kind: Service
@@ -12,8 +15,60 @@ package: anywhere/postgresql
 ---
 apiVersion: anywhere/v1
 kind: Service
+name: cache
+package: anywhere/valkey
+---
+apiVersion: anywhere/v1
+kind: Service
 name: events
 package: anywhere/kafka
+values:
+  topics:
+    declared:
+      - {name: clicks, partitions: 6, settings: {retention.ms: 86400000}}
+      - {name: orders, partitions: 3}
+      - {name: products, partitions: 3, settings: {cleanup.policy: compact}}
+  users:
+    - {name: analytics, access: read, topics: [clicks, orders], groups: [analytics]}
+    - {name: warehouse, access: write, topics: [products], groups: [warehouse]}
+---
+apiVersion: anywhere/v1
+kind: Service
+name: clickstream
+package: anywhere/spark-stream
+bindings: {kafka: events, cassandra: clicks, objectStore: files}
+values:
+  main:
+    text: |
+      from pyspark.sql import SparkSession
+
+      spark = SparkSession.builder.getOrCreate()
+      kafka = {
+          key.removeprefix("spark.bindings."): value
+          for key, value in spark.conf.getAll.items()
+          if key.startswith("spark.bindings.kafka.")
+      }
+      clicks = (
+          spark.readStream.format("kafka")
+          .options(**kafka, subscribe="clicks", startingOffsets="earliest")
+          .load()
+          .selectExpr("from_json(CAST(value AS string), 'id long, page string') AS click")
+          .select("click.*")
+          .where("id IS NOT NULL")
+      )
+
+
+      def to_cassandra(batch, number):
+          batch.write.format("org.apache.spark.sql.cassandra").options(keyspace="app", table="clicks").mode("append").save()
+
+
+      clicks.writeStream.queryName("cassandra").trigger(processingTime="10 seconds").foreachBatch(to_cassandra).start()
+      spark.streams.awaitAnyTermination()
+---
+apiVersion: anywhere/v1
+kind: Service
+name: clicks
+package: anywhere/cassandra
 ---
 apiVersion: anywhere/v1
 kind: Service

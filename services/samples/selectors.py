@@ -10,10 +10,13 @@ from anywhere.accounts.models import Organization
 from anywhere.clusters.models import Cluster
 from anywhere.clusters.selectors import present
 from anywhere.operations.models import ACTIVE, Operation, State
+from catalog.models import Package, Provider
+from services.core.selectors import grants
 from services.model_releases.models import ModelStage, ModelVersion
 from services.projects.models import Project
 
 SUBJECT, FURNISH, REMOVE = "sample", "furnish_sample", "remove_sample"
+PACKAGE = "valkey"  # of the sample's provider
 
 
 def cluster_of(organization: Organization) -> Cluster | None:
@@ -24,6 +27,22 @@ def cluster_of(organization: Organization) -> Cluster | None:
 def project_of(organization: Organization) -> Project | None:
     """Return the sample project."""
     return organization.projects.filter(is_sample=True).first()
+
+
+def provider_slug(organization: Organization) -> str:
+    """Return the slug of the sample's provider. Slugs are unique among all organizations."""
+    return f"sample-{organization.pk.hex[-8:]}"
+
+
+def provider_of(organization: Organization) -> Provider | None:
+    """Return the sample's provider."""
+    return organization.providers.filter(slug=provider_slug(organization)).first()
+
+
+def package_of(organization: Organization) -> Package | None:
+    """Return the package that the sample's provider offers to manage."""
+    provider = provider_of(organization)
+    return provider and provider.packages.filter(name=PACKAGE).first()
 
 
 def operations_of(organization: Organization) -> QuerySet[Operation]:
@@ -37,9 +56,11 @@ def overview(organization: Organization) -> dict[str, Any]:
     cluster, project, last = cluster_of(organization), project_of(organization), operations_of(organization).first()
     is_open = last and (last.state in ACTIVE or ((cluster or project) and last.state != State.SUCCEEDED))
     waiting = ModelVersion.objects.filter(service__cluster=cluster, service__state="present", stage=ModelStage.WAITING)
+    own = grants.active().filter(service__cluster=cluster, provider__slug=provider_slug(organization))
     return {
         "project": project and project.name,
         "cluster_id": cluster and cluster.pk,
         "operation": last if is_open else None,
         "waiting_model_id": cluster and waiting.values_list("service", flat=True).first(),
+        "grant": cluster and own.select_related("provider").order_by("created_at").first(),
     }

@@ -15,8 +15,19 @@ from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.release("browser")
 
-SERVICES = {"web", "orders", "events", "recommender", "mlflow", "experiments", "files"}
-LONG = 180_000
+SERVICES = {
+    "web",
+    "orders",
+    "cache",
+    "events",
+    "clickstream",
+    "clicks",
+    "recommender",
+    "mlflow",
+    "experiments",
+    "files",
+}
+LONG = 300_000
 LEO = "leo@sample.example"
 
 
@@ -28,6 +39,52 @@ def assert_accessible(taken: Seat) -> None:
 
 def services(api: Api, org: str) -> dict[str, dict]:
     return {one["name"]: one for one in api.call("GET", f"organizations/{org}/services/?state=present")["results"]}
+
+
+def check_the_managed_service(taken: Seat, api: Api, org: str) -> None:
+    """Open both sides from the project, in the app that was loaded before the provider existed."""
+    page = taken.page
+    for side in ("customer", "provider"):
+        page.get_by_role("link", name=f"Managed service: {side}'s view").click()
+        expect(page.get_by_role("main")).to_contain_text("Simulated maintenance")
+        assert_accessible(taken)
+        page.go_back()
+    provider = api.call("GET", f"organizations/{org}/sample/")["grant"]["provider"]
+    assert api.call("GET", f"catalog/packages/{provider}/valkey/")["listing"] == "organization"
+    assert not api.call("GET", "providers/anywhere/packages/valkey/management/")["is_offered"]
+
+
+def check_the_app(taken: Seat, api: Api, org: str, app: str) -> None:
+    main = taken.open(f"/o/{org}/services/{app}").get_by_role("main")
+    expect(main).to_contain_text(re.compile(r"http://shop\.example/? simulated"))
+    expect(main.get_by_role("link", name=re.compile("shop.example"))).to_have_count(0)
+    expect(main.get_by_role("link", name="Connect a real cluster")).to_be_visible()
+    deployments = api.call("GET", f"services/{app}/deployments/")["results"]
+    assert [one["state"] for one in deployments] == ["live", "superseded"]
+    expect(main).to_contain_text(deployments[0]["commit"][:7])
+
+
+def check_the_topics(taken: Seat, api: Api, org: str, kafka: str) -> None:
+    def ask(path: str, **body: object) -> str:
+        state: str = api.finished(api.call("POST", f"services/{kafka}/{path}/", body))["state"]
+        return state
+
+    def topics() -> dict[str, list[str]]:
+        rows = api.call("GET", f"services/{kafka}/reports/databases/")["rows"]
+        return {row["cells"][0]: row["cells"][1:] for row in rows}
+
+    main = taken.open(f"/o/{org}/services/{kafka}/access").get_by_role("main")
+    for text in ("analytics", "cleanup.policy=compact", "These topics are simulated"):
+        expect(main).to_contain_text(text)
+    assert_accessible(taken)
+    assert (ask("topics", name="clicks"), ask("change-topic", name="clicks", partitions=2)) == ("failed", "failed")
+    assert ask("topics", name="refunds", settings={"flush.ms": "5"}) == "succeeded"
+    assert ask("change-topic", name="refunds", partitions=4, settings={"flush.ms": None}) == "succeeded"
+    assert (topics()["refunds"], topics()["clicks"]) == (["4", "1", ""], ["6", "1", "retention.ms=86400000"])
+    assert ask("delete-topic", name="refunds", confirm="refunds") == "succeeded"
+    assert list(topics()) == ["clicks", "orders", "products"]
+    reset = {"name": "clicks", "group": "analytics", "to": "earliest"}
+    assert "have no records" in api.client.post(f"/api/v1/services/{kafka}/reset-offsets/", json=reset).json()["detail"]
 
 
 def test_one_click_furnishes_the_sample_and_one_removes_it(sit: Callable[..., Seat], api: Api) -> None:
@@ -47,9 +104,13 @@ def test_one_click_furnishes_the_sample_and_one_removes_it(sit: Callable[..., Se
     assert api.call("GET", f"services/{found['orders']['id']}/volume-backups/")["results"]
     assert api.call("GET", f"organizations/{org}/backup-storage/")["bucket"] == ""
 
-    page.get_by_role("link", name="Review the waiting model").click()
-    page.get_by_role("button", name=re.compile("^Sign off")).click()
-    page.get_by_role("dialog").get_by_role("button", name="Sign off", exact=True).click()
+    check_the_managed_service(taken, api, org)
+    check_the_app(taken, api, org, found["web"]["id"])
+    check_the_topics(taken, api, org, found["events"]["id"])
+
+    taken.open(f"/o/{org}/projects/sample").get_by_role("link", name="Review the waiting model").click()
+    page.get_by_role("button", name=re.compile("^Approve")).click()
+    page.get_by_role("dialog").get_by_role("button", name="Approve", exact=True).click()
     versions = f"services/{found['recommender']['id']}/model-versions/"
     wait_for(lambda: api.call("GET", versions)["results"][0]["stage"] == "live", "the version is live", 90)
     assert_accessible(taken)
@@ -68,6 +129,7 @@ def test_one_click_furnishes_the_sample_and_one_removes_it(sit: Callable[..., Se
     assert_accessible(taken)
     for rows in ("clusters/", "projects/", "services/?state=present", "volumes/", "backups/"):
         assert api.call("GET", f"organizations/{org}/{rows}")["results"] == [], rows
+    assert [one for one in api.call("GET", "providers/")["results"] if one["organization"] == org] == []
 
 
 def problems(taken: Seat, page: Page) -> list[str]:

@@ -13,13 +13,22 @@ from anywhere.operations.api.serializers import OperationOut
 from services.samples import actions, selectors
 
 
+class SampleGrantOut(Out):
+    """The grant by which the sample's provider manages one of its services."""
+
+    id = serializers.UUIDField()
+    provider = serializers.CharField(source="provider.slug")
+    service_id = serializers.UUIDField()
+
+
 class SampleOut(Out):
     """What exists of an organization's sample. Without one, all fields are null."""
 
     project = serializers.CharField(allow_null=True, help_text="The name of its project.")
     cluster_id = serializers.UUIDField(allow_null=True)
     operation = OperationOut(allow_null=True, help_text="The one that is under way, or the last if it did not succeed.")
-    waiting_model_id = serializers.UUIDField(allow_null=True, help_text="The service whose model waits for sign-off.")
+    waiting_model_id = serializers.UUIDField(allow_null=True, help_text="The service whose model awaits approval.")
+    grant = SampleGrantOut(allow_null=True, help_text="Only a sample that an owner has created has one.")
 
 
 class Sample(ApiView):
@@ -32,7 +41,7 @@ class Sample(ApiView):
 
     @extend_schema(operation_id="sample_furnish", request=EmptyIn, responses={202: OperationOut})
     def post(self, request: ApiRequest, org: str) -> Response:
-        """Return the operation that makes the sample, or what is missing of it. There is never a second one."""
+        """Return the operation that creates the sample, or its missing parts. There is never a second one."""
         organization = get_organization(request.user, org, to="change")
         self.read(EmptyIn)
         return self.accepted(OperationOut(actions.request_furnish(organization, request.user)).data)

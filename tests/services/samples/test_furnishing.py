@@ -6,12 +6,15 @@ from typing import Any
 
 import pytest
 
+from anywhere.accounts.models import Role
 from anywhere.clusters.models import Cluster
 from anywhere.operations.models import Operation
 from anywhere.operations.run import Run
+from catalog.models import Package
 from services.backups import selectors as backups
 from services.backups.errors import NoStorage
 from services.projects.models import Project
+from services.samples import provider, selectors
 from tests.services.core.operations.conftest import Killed, World, cell, due, render, work, world  # noqa: F401
 from tests.support import factories
 
@@ -34,6 +37,10 @@ class Newcomer:
         project = self.organization.projects.create(name="sample", is_sample=True)
         project.environments.create(name="production", cluster=cluster, namespace="sample")
         return cluster, project
+
+    def published(self) -> Package:
+        own = factories.provider(self.organization, selectors.provider_slug(self.organization))
+        return factories.package(selectors.PACKAGE, own, listing="organization")
 
     def remove(self) -> None:
         operation = self.ask("delete")
@@ -86,6 +93,42 @@ def test_a_removal_leaves_nothing(newcomer):
     newcomer.remove()
     assert set(newcomer.client.get(newcomer.path).json().values()) == {None}
     assert not service.backup_repositories.exists()
+
+
+@pytest.mark.django_db(transaction=True)  # the heartbeat has its own connection
+def test_a_removal_takes_the_provider_with_its_grant_and_incident(newcomer):
+    (cluster, _), package = newcomer.furnished(), newcomer.published()
+    grant = factories.grant(factories.service(newcomer.organization, cluster=cluster, package=package))
+    factories.incident(package)
+    assert newcomer.client.get(newcomer.path).json()["grant"]["id"] == str(grant.pk)
+    newcomer.remove()
+    assert not newcomer.organization.providers.exists()
+    assert not newcomer.organization.grants.exists()
+
+
+@pytest.mark.django_db(transaction=True)  # the heartbeat has its own connection
+def test_its_package_stays_while_it_is_installed_elsewhere(newcomer):
+    _, package = newcomer.furnished(), newcomer.published()
+    real = factories.service(newcomer.organization, package=package)
+    newcomer.remove()
+    assert list(selectors.package_of(newcomer.organization).services.all()) == [real]
+
+
+@pytest.mark.django_db(transaction=True)  # the heartbeat has its own connection
+def test_its_provider_stays_with_a_package_that_somebody_has_published(newcomer):
+    _, package = newcomer.furnished(), newcomer.published()
+    factories.package("queue", package.provider)
+    newcomer.remove()
+    assert [one.name for one in selectors.provider_of(newcomer.organization).packages.all()] == ["queue"]
+
+
+def test_only_an_owner_gets_a_provider_and_an_offer(newcomer):
+    organization, member = newcomer.organization, factories.user()
+    organization.memberships.create(user=member, role=Role.MEMBER)
+    assert (provider.request_package(organization, member), organization.providers.count()) == (None, 0)
+    package = newcomer.published()
+    assert provider.offer(organization, member) == ""
+    assert provider.offer(organization, newcomer.user) == package.reference
 
 
 def test_another_project_on_its_cluster_refuses_the_removal(newcomer):

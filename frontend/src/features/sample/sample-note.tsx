@@ -1,26 +1,36 @@
-/** On the sample project's page: that it is simulated, what to do next, and its removal. */
-import { useQuery } from '@tanstack/react-query'
-import type { ReactElement } from 'react'
+/** On the sample project's page: that it is simulated, what to look at, and its removal. */
+import { useQuery, useQueryClient } from '@tanstack/react-query'
+import { type ReactElement, useEffect } from 'react'
 import { Button, ButtonLink } from '../../components/button'
+import { NeedsRealCluster } from '../../components/needs-real-cluster'
 import { ProblemPanel } from '../../components/problem-panel'
 import { useLimit, useMayChangeAnywhere } from '../../lib/limit'
 import { isActive, operationTitle } from '../../lib/operations'
+import { providersQuery } from '../../lib/providers'
+import { useMayOperate } from '../../lib/session'
 import { sampleQuery, useSampleRequest } from './api'
 import { SampleButton } from './sample-button'
 
 export function SampleNote({ org }: { org: string }): ReactElement {
   const mayChange = useMayChangeAnywhere()
+  const mayOperate = useMayOperate()
   const sample = useQuery({ ...sampleQuery(org), enabled: !useLimit() }).data
   const remove = useSampleRequest(org, 'delete')
-  const { operation, waiting_model_id: model } = sample ?? {}
+  const { operation, waiting_model_id: model, grant } = sample ?? {}
+  const queryClient = useQueryClient()
+  const provider = grant?.provider
+  // The provider's pages open only for one in this list, which may be older than the sample.
+  useEffect(() => {
+    if (provider) void queryClient.invalidateQueries({ queryKey: providersQuery.queryKey })
+  }, [provider, queryClient])
   return (
     <>
       <section className="note" aria-label="Sample project" style={{ flexWrap: 'wrap' }}>
-        <p className="grow break" style={{ flexBasis: '16rem' }}>
+        <NeedsRealCluster className="break">
           <b>This sample is simulated.</b>{' '}
           <span className="dim">No container runs on its practice cluster, which is removed with it.</span>
-        </p>
-        <span className="row">
+        </NeedsRealCluster>
+        <span className="row" style={{ flexBasis: '100%' }}>
           {operation && (
             <ButtonLink small to="/o/$org/operations/$id" params={{ org, id: operation.id }}>
               {operationTitle(operation)}
@@ -32,6 +42,16 @@ export function SampleNote({ org }: { org: string }): ReactElement {
           {model && (
             <ButtonLink small to="/o/$org/services/$id/versions" params={{ org, id: model }}>
               Review the waiting model
+            </ButtonLink>
+          )}
+          {grant && (
+            <ButtonLink small to="/o/$org/services/$id/settings/support" params={{ org, id: grant.service_id }}>
+              Managed service: customer's view
+            </ButtonLink>
+          )}
+          {grant && mayOperate && (
+            <ButtonLink small to="/p/$provider/managed/$grant" params={{ provider: grant.provider, grant: grant.id }}>
+              Managed service: provider's view
             </ButtonLink>
           )}
           {mayChange && (
