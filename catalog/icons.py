@@ -29,10 +29,10 @@ RETRY = timedelta(days=1)
 
 
 def drawing_of(package: Package) -> str:
-    """Return the package's own SVG, else the icon that was fetched for it, else ""."""
+    """Return the package's own SVG, else the icon that was fetched for it, else the placeholder."""
     if package.latest and package.latest.icon:
         return package.latest.icon
-    return PackageIcon.objects.filter(package=package).values_list("drawing", flat=True).first() or ""
+    return PackageIcon.objects.filter(package=package).values_list("drawing", flat=True).first() or icon.PLACEHOLDER
 
 
 def request(package: Package, version: Version) -> None:

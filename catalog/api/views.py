@@ -33,13 +33,11 @@ from catalog.visibility import Visibility
 SANDBOX = "default-src 'none'; img-src data:; style-src 'unsafe-inline'; sandbox"
 SEARCH = [
     OpenApiParameter("q", str, description="Words to search for; typos are tolerated."),
-    OpenApiParameter("name", str, description="Only packages with exactly this name, from any publisher."),
+    OpenApiParameter("name", str, description="Only packages with exactly this name, from any provider."),
     OpenApiParameter("category", str, enum=[*CATEGORIES]),
     OpenApiParameter("badge", str, many=True, enum=[*facets.BADGES], description="Can be repeated."),
     OpenApiParameter("sort", str, enum=[*selectors.SORTS, "relevance"]),
-    OpenApiParameter(
-        "grouped", bool, description="One card for all packages of a name, with the number of publishers."
-    ),
+    OpenApiParameter("grouped", bool, description="One card for all packages of a name, with the number of providers."),
 ]
 
 
@@ -146,9 +144,9 @@ class Icon(ApiView):
         """Return the icon as an SVG, sandboxed by a Content-Security-Policy header."""
         package = access.get_package(request.user, name)
         drawing = icons.drawing_of(package)
-        seconds = 86400 if drawing else 60  # its icon may be fetched meanwhile
+        seconds = 60 if drawing == icon.PLACEHOLDER else 86400  # its icon may be fetched meanwhile
         headers = {"Content-Security-Policy": SANDBOX, "Cache-Control": f"private, max-age={seconds}"}
-        return HttpResponse(drawing or icon.letter(package.title), content_type="image/svg+xml", headers=headers)
+        return HttpResponse(drawing, content_type="image/svg+xml", headers=headers)
 
 
 class Providers(ApiView):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from pathlib import Path
+from typing import Any
 
 import yaml
 
@@ -40,9 +41,12 @@ def images(root: Path) -> dict[str, set[str]]:
 
 
 def pack_stack(file: Path) -> bytes:
-    """Return a stack file as it is published: the files of a folder STACK/MEMBER beside it are that member's source."""
-    stack, folder = read_stack(file.read_bytes(), file.name), file.with_suffix("")
-    if not folder.is_dir() and not application.member_of(stack):
+    """Return a stack file as it is published.
+
+    Beside it, STACK.svg is its icon, and the files of a folder STACK/MEMBER are that member's source.
+    """
+    stack, folder = _stack(file), file.with_suffix("")
+    if not folder.is_dir() and not application.member_of(stack) and "icon" not in stack:
         return file.read_bytes()
     stack = application.as_published(stack)
     for member in stack["members"]:
@@ -54,10 +58,15 @@ def pack_stack(file: Path) -> bytes:
 
 def application_chart(file: Path) -> tuple[str, dict[str, bytes]] | None:
     """Return the name and the files of the chart of a stack's application, if it has one."""
-    stack = read_stack(file.read_bytes(), file.name)
+    stack = _stack(file)
     if (member := application.member_of(stack)) is None:
         return None
     return application.chart_name(stack), application.chart_files(stack, member, files_of(file.parents[1] / "webapp"))
+
+
+def _stack(file: Path) -> dict[str, Any]:
+    stack, icon = read_stack(file.read_bytes(), file.name), file.with_suffix(".svg")
+    return {**stack, "icon": icon.read_text()} if icon.is_file() else stack
 
 
 def files_of(folder: Path) -> dict[str, bytes]:

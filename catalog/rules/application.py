@@ -47,9 +47,9 @@ NOT_PAUSED = (
 )
 ONE_POD = {
     "component": "server", "title": "Replicas", "path": "replicas", "minimum": 1, "maximum": 1, "out": "refused",
-    "in": "refused", "reason": "An application is one pod with a volume. Choose a larger plan instead.",
+    "in": "refused", "reason": "An application runs as a single pod with a volume. Choose a larger plan instead.",
 }  # fmt: skip
-REFUSED = f"Signing in has failed. If you changed the password in the application, set the variable {PASSWORD} to it."
+REFUSED = f"Sign-in failed. If you changed the password in the application, set the variable {PASSWORD} to it."
 
 
 def member_of(stack: Document) -> Document | None:
@@ -86,6 +86,8 @@ def chart_files(stack: Document, member: Document, webapp: Mapping[str, bytes]) 
     }
     files = {path: data for path, data in webapp.items() if not path.startswith("plans/") and path != "form.yaml"}
     files |= {path: yaml.safe_dump(document, sort_keys=False).encode() for path, document in documents.items()}
+    if "icon" in stack:
+        files["icon.svg"] = stack["icon"].encode()
     schema = _schema(member, json.loads(webapp["values.schema.json"]))
     return files | {"values.schema.json": json.dumps(schema).encode(), "README.md": stack["readme"].encode()}
 
@@ -129,7 +131,7 @@ def _version_field(default: str) -> dict[str, Any]:
     return {
         "type": "string",
         "title": "Version",
-        "description": "A published release. A later one migrates the database, so there is no way back.",
+        "description": "A published release. A later one migrates the database, so it cannot be rolled back.",
         "default": default,
         "examples": [default],
         "x-form": {"group": "Basics", "level": "advanced", "widget": "list"},
@@ -180,7 +182,7 @@ def _package(stack: Document, member: Document, webapp: Document) -> dict[str, A
         "plans": [{**plan, "values": f"plans/{plan['name']}.yaml"} for plan in stack["plans"]],
         "guards": [*webapp["guards"], downgrade], "drill": [drill], "credentials": ["username", "password"],
         "upgrades": [{"path": "serverVersion", "from": "*", "to": "*", "how": "rolling"}],
-        "scaling": [ONE_POD], "failover": [{"mode": "none", "summary": "One pod. Requests fail until it is replaced."}],
+        "scaling": [ONE_POD], "failover": [{"mode": "none", "summary": "Single replica: a crash causes downtime."}],
         "binding": {**webapp["binding"], "type": "login"}, "probe": [*probe, *webapp["probe"]],
         **({"carry": {"values": _pauses(declared)}} if declared.get("hasScheduledWork") else {}),
         "pages": [{"name": "app", "title": title, "endpoint": "http"}],

@@ -1,4 +1,4 @@
-"""A package's icon: its own SVG if that has no active content, a fetched image, or its first letter."""
+"""A package's icon: its own SVG if that has no active content, a fetched image, or a placeholder."""
 
 from __future__ import annotations
 
@@ -10,6 +10,11 @@ from html import escape
 MAX_BYTES = 64 * 1024
 MAX_IMAGE = 256 * 1024
 MAX_SIDE = 4096  # pixels; a small file can decode to gigabytes
+PLACEHOLDER = (
+    '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 64 64" role="img" aria-label="A package">'
+    '<rect width="64" height="64" rx="14" fill="#5b6b7a"/><path fill="none" stroke="#fff" stroke-width="3.5" '
+    'stroke-linejoin="round" d="m32 13 17 9v20l-17 9-17-9V22zM15 22l17 9 17-9M32 31v20"/></svg>'
+)
 _JPEG_FRAMES = (0xC0, 0xC1, 0xC2)
 _ACTIVE = re.compile(
     r"<\s*(script|foreignobject|iframe|object|embed|image|audio|video|handler|set|animate)\b"

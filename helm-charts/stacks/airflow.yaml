@@ -10,12 +10,12 @@ keywords: [airflow, workflows, dag, scheduler, orchestration, etl, application]
 license: Apache-2.0
 maintainer: Anywhere
 readme: |
-  [Airflow](https://airflow.apache.org) keeps its runs, connections and variables in PostgreSQL, and the logs of tasks on its volume. Tasks run
-  in its own pod.
+  [Airflow](https://airflow.apache.org) schedules and monitors data pipelines that you write in Python. It keeps its runs, connections and
+  variables in PostgreSQL, and the logs of tasks on its volume. Tasks run in its own pod.
 
   Add each DAG as a configuration file below `/opt/airflow/dags`, or name a
   [Git bundle](https://airflow.apache.org/docs/apache-airflow/stable/administration-and-deployment/dag-bundles.html). That and all other
-  settings are `AIRFLOW__` variables. A drill or a copy starts no scheduler, so it runs no task.
+  settings are `AIRFLOW__` variables. A test restore or a copy starts no scheduler, so it runs no task.
 plans:
   - {name: small, title: Small, summary: "2 GiB of memory, 4 tasks at once, and one database server.", recommended: true}
   - {name: standard, title: Standard, summary: "6 GiB of memory, 16 tasks at once, and three database servers."}

@@ -10,7 +10,8 @@ keywords: [gitea, git, repositories, code review, forge, application]
 license: MIT
 maintainer: Anywhere
 readme: |
-  [Gitea](https://about.gitea.com) keeps repositories on its volume, and everything else in PostgreSQL. Only an administrator creates accounts.
+  [Gitea](https://about.gitea.com) hosts your Git repositories, with issues and code review. It keeps repositories on its volume, and
+  everything else in PostgreSQL. Only an administrator creates accounts.
 
   Git works over HTTP, so give it a domain; there is no SSH. For [more settings](https://docs.gitea.com/administration/config-cheat-sheet),
   such as `[mailer]`, put their lines into the secret `APP_INI`: `anywhere env set NAME-app --secret APP_INI <more.ini`.

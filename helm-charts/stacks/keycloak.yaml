@@ -10,11 +10,12 @@ keywords: [keycloak, sso, single sign-on, oidc, saml, identity, login, applicati
 license: Apache-2.0
 maintainer: Anywhere
 readme: |
-  [Keycloak](https://www.keycloak.org) keeps realms, users and sessions in PostgreSQL. Its volume is the folder `providers`, for extensions and themes.
+  [Keycloak](https://www.keycloak.org) is an identity provider that signs users in to your apps. It keeps realms, users and sessions in
+  PostgreSQL. Its volume is the folder `providers`, for extensions and themes.
 
   Give it a domain before applications use it: tokens name that as their issuer. Set [more options](https://www.keycloak.org/server/all-config)
   as `KC_` variables. Keycloak calls the first administrator temporary. If you replace that account, put the new login into `ADMIN_USERNAME` and
-  `ADMIN_PASSWORD`, with which the drill signs in.
+  `ADMIN_PASSWORD`, with which a test restore signs in.
 plans:
   - {name: small, title: Small, summary: "1 GiB of memory, and one database server.", recommended: true}
   - {name: standard, title: Standard, summary: "2 GiB of memory, and three database servers."}

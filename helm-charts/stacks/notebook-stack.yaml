@@ -10,7 +10,7 @@ license: Apache-2.0
 maintainer: Anywhere
 readme: |
   An environment for exploring data: open a notebook, use Spark from it, and keep data and results in the object store.
-  Tables made by `saveAsTable` are Iceberg tables there, with their catalog in a PostgreSQL.
+  Tables made by `saveAsTable` are Iceberg tables there, with their catalog in a PostgreSQL database.
 
   ## What is bound
 
@@ -21,7 +21,7 @@ readme: |
   Spark runs in the notebook's image, so functions written in Python (`udf`, `pandas_udf`) find the same Python and the same
   packages on the workers. Change the image of both together.
 
-  ## What it is not
+  ## Members are independent
 
   Each member is a separate service: it has its own page, is scaled and upgraded independently, and keeps running when another one
   fails. The stack installs them together and uninstalls them together.

@@ -10,8 +10,9 @@ keywords: [pgadmin, sql editor, database tool, application]
 license: PostgreSQL
 maintainer: Anywhere
 readme: |
-  [pgAdmin](https://www.pgadmin.org) keeps its accounts and settings on its volume, and writes nothing of its own to the database. That
-  is in its list of servers; it asks for the password, which is on the database's Connect tab. You can add more servers.
+  [pgAdmin](https://www.pgadmin.org) is a web UI for querying and administering PostgreSQL. It keeps its accounts and settings on its volume,
+  and writes nothing of its own to the database. The database is already in its list of servers; pgAdmin
+  asks for the password, which is on the database's Connect tab. You can add more servers.
 
   For [more settings](https://www.pgadmin.org/docs/pgadmin4/latest/config_py.html), put Python into the secret `PGADMIN_SETTINGS`.
 plans:

@@ -1,16 +1,16 @@
 apiVersion: anywhere/v1
 kind: Stack
 name: recommender-stack
-version: 1.0.1
+version: 1.0.2
 title: Recommender stack
-summary: A worked example, from ratings to a web page.
+summary: An example that trains and serves a model.
 category: machine-learning
 keywords: [recommender, example, mlops, training, movielens]
 license: Apache-2.0
 maintainer: Anywhere
 readme: |
-  The whole life of a model, as an example to copy from. A job trains on film ratings, at once and then every night, and registers
-  the model in MLflow. A version with an RMSE of at most 0.90 waits for your sign-off on the Versions tab of the model server. A small
+  The whole lifecycle of a model, as an example to copy from. A job trains on film ratings, at once and then every night, and registers
+  the model in MLflow. A version with an RMSE of at most 0.90 waits for your approval on the Versions tab of the model server. A small
   web app then shows its recommendations.
 
   ## The data and its licence
@@ -20,7 +20,7 @@ readme: |
   their permission**: F. Maxwell Harper and Joseph A. Konstan, *The MovieLens Datasets: History and Context*, ACM TiiS 5(4), 2015.
 
   For your own ratings, set the variable `RATINGS_URL` of the training to a zip archive with `ratings.csv` (userId, movieId, rating)
-  and `movies.csv` (movieId, title), upload both to `ratings/` in the object store, or give the training a claim that holds them.
+  and `movies.csv` (movieId, title), upload both to `ratings/` in the object store, or give the training a PersistentVolumeClaim that holds them.
 
   ## What it needs
 

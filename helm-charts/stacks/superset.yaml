@@ -10,10 +10,11 @@ keywords: [superset, bi, business intelligence, dashboards, charts, analytics, s
 license: Apache-2.0
 maintainer: Anywhere
 readme: |
-  [Superset](https://superset.apache.org) keeps its dashboards in a PostgreSQL database of its own. Add the databases that it reads under
+  [Superset](https://superset.apache.org) explores SQL databases and turns queries into charts and dashboards.
+  It keeps its dashboards in a PostgreSQL database of its own. Add the databases that it reads under
   *Settings, Database Connections*. The image is the variant `dev`, since the plain one has no driver for PostgreSQL.
 
-  Its pages report their version to Scarf by a pixel. There are no Celery workers, so no scheduled reports and no asynchronous queries. For
+  Its web UI reports its version to Scarf with a tracking pixel. There are no Celery workers, so no scheduled reports and no asynchronous queries. For
   [more settings](https://superset.apache.org/docs/configuration/configuring-superset), put Python into the secret `SUPERSET_SETTINGS`.
 plans:
   - {name: small, title: Small, summary: "1 GiB of memory, and one database server.", recommended: true}

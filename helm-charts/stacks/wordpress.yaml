@@ -10,7 +10,8 @@ keywords: [wordpress, cms, blog, website, php, application]
 license: GPL-2.0-or-later
 maintainer: Anywhere
 readme: |
-  [WordPress](https://wordpress.org) keeps posts in MariaDB, and uploads, themes and plugins on its volume, which is `wp-content`. The core comes
+  [WordPress](https://wordpress.org) is a content management system for websites and blogs.
+  It keeps posts in MariaDB, and uploads, themes and plugins on its volume, which is `wp-content`. The core comes
   with the image and is updated with the package, or by the value `serverVersion`. A file may have 64 MB.
   To send mail, install an SMTP plugin.
 

@@ -127,10 +127,9 @@ def test_an_icon_with_active_content_is_dropped(svg):
     assert icon.safe(svg) == ""
 
 
-def test_a_plain_svg_icon_is_kept_and_the_fallback_letter_is_escaped():
+def test_a_plain_svg_icon_is_kept():
     drawing = '<svg xmlns="http://www.w3.org/2000/svg"><path d="M0 0" fill="url(#g)"/><use href="#g"/></svg>'
     assert icon.safe(drawing) == drawing
-    assert ">&lt;</text>" in icon.letter("<b>")
 
 
 def test_the_same_files_give_the_same_archive():
