@@ -251,7 +251,7 @@ class SuccessorNotFound(UserFault):
     """A successor is neither a version of the package nor another package."""
 
     code = "package.successor_not_found"
-    title = "There is no such successor"
+    title = "The replacement does not exist"
 
 
 def successor_not_found(name: str) -> SuccessorNotFound:
@@ -276,7 +276,7 @@ class InvalidCorrections(UserFault):
     """A correction refers to something that the chart does not have."""
 
     code = "package.corrections_unfit"
-    title = "This correction does not apply to the chart"
+    title = "This edit does not apply to the chart"
 
 
 def invalid_corrections(reasons: Mapping[str, str]) -> InvalidCorrections:
@@ -310,7 +310,7 @@ def organization_not_found(slug: str) -> NotFoundFault:
 def run_not_trusted(provider: str, issuer: str, run: str) -> RunNotTrusted:
     """Return the error for a run that matches none of the provider's trusted jobs, with the run's claims."""
     detail = (
-        f"{provider} trusts no job like this: issuer {issuer[:200]}, {run[:500]}. An owner can add it under Packages."
+        f"{provider} trusts no job like this: issuer {issuer[:200]}, {run[:500]}. An owner can add it under Settings."
     )
     return RunNotTrusted(detail)
 
@@ -319,7 +319,7 @@ class TooManyJobs(ConflictFault):
     """The provider has reached its maximum number of trusted jobs."""
 
     code = "provider.too_many_jobs"
-    title = "There are too many trusted jobs"
+    title = "There are too many trusted publishers"
 
 
 def too_many_jobs(most: int) -> TooManyJobs:

@@ -30,12 +30,12 @@ class PromisesOut(Out):
 
 
 class ConformanceCheckOut(Out):
-    """One check. The figures are null if it did not get as far as reading the ledger."""
+    """One test. The figures are null if the test client did not get as far as reading its writes back."""
 
     name = serializers.CharField()
     title = serializers.SerializerMethodField()
     outcome = serializers.ChoiceField(choices=conformance.OUTCOMES)
-    detail = serializers.CharField(help_text="Why it failed or was not made.")
+    detail = serializers.CharField(help_text="Why it failed or was not run.")
     acknowledged = serializers.IntegerField(allow_null=True)
     lost = serializers.IntegerField(allow_null=True)
     pause_seconds = serializers.FloatField(allow_null=True, help_text="The longest time between two writes.")
@@ -46,7 +46,7 @@ class ConformanceCheckOut(Out):
 
 
 class ConformanceOut(PromisesOut):
-    """The run of the conformance suite that the provider has published with a version."""
+    """The run of the conformance tests that the provider has published with a version."""
 
     tested_at = serializers.DateTimeField()
     kubernetes = serializers.CharField()

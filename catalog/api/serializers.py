@@ -143,7 +143,7 @@ class ListingOut(Out):
     organization = serializers.CharField(source="provider.organization.slug")
     listing = serializers.ChoiceField(choices=Listing.choices)
     message = serializers.CharField(
-        source="listing_message", help_text="What the administrator who declined it says to the publisher."
+        source="listing_message", help_text="What the administrator who declined it says to the provider."
     )
 
     def get_version(self, package: Package) -> str:
@@ -324,7 +324,7 @@ class PackageOut(PackageCardOut):
 
     @extend_schema_field(ConformanceOut(allow_null=True))
     def get_conformance(self, package: Package) -> Any:
-        """Return the result of the conformance suite; null if its provider has published none for this version."""
+        """Return the result of the conformance tests; null if its provider has published none for this version."""
         result = self.version_of(package).conformance
         return ConformanceOut(result).data if result else None
 
@@ -358,7 +358,7 @@ class PackageOut(PackageCardOut):
         return VersionOut(self.context["versions"], many=True).data
 
     def get_readme_markdown(self, package: Package) -> str:
-        """Return the README as its publisher wrote it."""
+        """Return the README as its provider wrote it."""
         return self.version_of(package).readme
 
     def get_readme_html(self, package: Package) -> str:
@@ -495,7 +495,7 @@ class DescribeVersionIn(In):
     reason = serializers.CharField(required=False, allow_blank=True, max_length=500)
     successor = serializers.CharField(required=False, allow_blank=True, max_length=100)
     security_notice = serializers.CharField(
-        required=False, allow_blank=True, max_length=500, help_text="Marks a security update; empty removes the mark."
+        required=False, allow_blank=True, max_length=500, help_text="Marks a security update; empty removes the notice."
     )
     affected_since = serializers.CharField(required=False, allow_blank=True, max_length=60)
     release_notes = serializers.CharField(required=False, allow_blank=True, max_length=MAX_CHARACTERS)
@@ -563,7 +563,7 @@ class ReceivedShareOut(Out):
 
 
 class DeclineIn(In):
-    """The reason for declining a public listing, shown to the publisher."""
+    """The reason for declining a public listing, shown to the provider."""
 
     message = serializers.CharField(required=False, allow_blank=True, max_length=500, default="")
 

@@ -40,7 +40,7 @@ def _published(chart: Chart | Version) -> Published:
 def warnings(version: Version) -> list[str]:
     """Return warnings for the publisher about inherited corrections that do not apply to this version."""
     unfit = (version.corrected or {}).get("unfit") or {}
-    return [f"A correction does not fit this version any more, {place}: {why}" for place, why in unfit.items()]
+    return [f"An edit of the listing no longer applies to this version, {place}: {why}" for place, why in unfit.items()]
 
 
 def view(version: Version, corrections: dict[str, Any] | None = None) -> dict[str, Any]:

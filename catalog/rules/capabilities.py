@@ -15,15 +15,15 @@ from catalog.rules.values import find, holds, overlay
 CAPABILITIES = {  # title and meaning, by the key in `unmanaged`
     "tls": ("TLS", "Clients can connect with certificates that are generated and renewed."),
     "users": ("Users", "You create and delete users, each with a level of access."),
-    "bindingLogins": ("Login per binding", "A web app, a job or a Spark that you bind gets its own login."),
-    "rotation": ("Rotation", "A user's password is replaced while the bound services keep working."),
-    "backups": ("Backups", "On a schedule and on demand, once there is a storage for them."),
-    "comparedRestore": ("Compared restore", "A backup records what it holds, and a drill fails when less arrives."),
-    "failover": ("Failover", "In the plans with several servers, the others take over from a lost one."),
+    "bindingLogins": ("Login per binding", "Each web app, job or Spark service that you bind gets its own login."),
+    "rotation": ("Password rotation", "A user's password is replaced while the bound services keep working."),
+    "backups": ("Backups", "On a schedule and on demand, once backup storage is set up."),
+    "comparedRestore": ("Restore validation", "A backup records a count of its data; a test restore fails with less."),
+    "failover": ("Failover", "In plans with several servers, the service fails over when one is lost."),
     "rebuild": ("Rebuild", "In every plan with failover, a member can be rebuilt from the others."),
-    "growth": ("Bigger plans", "A service can change from the smallest plan to bigger ones."),
-    "upkeep": ("Upkeep", "Recurring maintenance runs on a schedule, and alerts when it is overdue."),
-    "alerts": ("Alerts", "When it is unhealthy and, on a cluster with monitoring, by the package's own rules."),
+    "growth": ("Plan upgrades", "A service can change from the smallest plan to larger ones."),
+    "upkeep": ("Scheduled maintenance", "Maintenance runs on a schedule, and an alert is sent when it is overdue."),
+    "alerts": ("Alerts", "Sent when it is unhealthy and, on a cluster with monitoring, by the package's alert rules."),
 }
 STATES = YES, PARTLY, NO, NOT_NEEDED = "yes", "partly", "no", "not_needed"
 NO_REASON = "The package does not automate this."

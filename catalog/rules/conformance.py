@@ -27,7 +27,8 @@ CHECKS = {  # in their order: what a failure skips promises less than what came 
     "upgrade": "Upgrade from the previous version",
     "grow": "Grow from the smallest plan",
 }
-PROMISES = {"node": "Survives a node", "restore": "Restores", "rotate": "Rotates passwords"}
+PROMISES = {"node": "High availability", "restore": "Backup and restore", "rotate": "Password rotation"}
+WITHOUT_DATA = {"restore": "Configuration backup"}  # for a package whose backups leave its data out
 LONG_PAUSE_SECONDS = 35
 _VERSION = re.compile(rb"""(?m)^version:[ "']*([^\s"'+]*).*$""")
 _UNMANAGED = re.compile(rb"(?m)^unmanaged:\n(?: .*\n)*")
@@ -39,27 +40,34 @@ _QUOTED = re.compile(rb'"([\w./-]+)"')
 def promises(result: Result | None) -> list[str]:
     """Return what the checks that have passed allow a card to say."""
     passed = {check["name"] for check in (result or {}).get("checks", ()) if check["outcome"] == PASSED}
-    return [promise for name, promise in PROMISES.items() if name in passed]
+    titles = PROMISES if (result or {}).get("backs_up_data", True) else PROMISES | WITHOUT_DATA
+    return [promise for name, promise in titles.items() if name in passed]
 
 
 def caveats(result: Result | None) -> list[str]:
     """Return the sentences that go with the promises: a failure, long pauses, what backups leave out."""
     if not result:
         return []
-    found = [f"It failed the check “{CHECKS[one['name']]}”." for one in result["checks"] if one["outcome"] == FAILED]
+    found = [f"It failed the test “{CHECKS[one['name']]}”." for one in result["checks"] if one["outcome"] == FAILED]
     passed = [check for check in result["checks"] if check["outcome"] == PASSED]
     slowest = max(passed, key=lambda check: check["pause_seconds"], default=None)
     if slowest and slowest["pause_seconds"] > LONG_PAUSE_SECONDS:
-        found.append(f"Writes paused for {slowest['pause_seconds']:.0f} s in the check “{CHECKS[slowest['name']]}”.")
+        found.append(f"Writes paused for {slowest['pause_seconds']:.0f} s in the test “{CHECKS[slowest['name']]}”.")
     if "node" in {check["name"] for check in passed} and result.get("declared_pause", 0) > LONG_PAUSE_SECONDS:
         found.append(f"The loss of a node can pause writes for about {result['declared_pause']} s.")
     return [*found, result["left_out"]] if result["left_out"] else found
 
 
 def as_published(result: Result, definition: Mapping[str, Any]) -> Result:
-    """Return the result with the longest pause that the package declares: the suite turns off only one of its nodes."""
+    """Return the result with what the package declares: its longest pause, and backups that leave the data out.
+
+    The suite turns off only one of its nodes, so it may not see that pause.
+    """
     parts = (part for role in definition.get("role", ()) for part in (role, role.get("leader", {})))
-    return {**result, "declared_pause": max((part.get("pauseSeconds", 0) for part in parts), default=0)}
+    published = {**result, "declared_pause": max((part.get("pauseSeconds", 0) for part in parts), default=0)}
+    return (
+        published if definition.get("conformance", {}).get("backedUp", True) else published | {"backs_up_data": False}
+    )
 
 
 def content_of(files: Mapping[str, bytes]) -> str:

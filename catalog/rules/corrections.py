@@ -59,7 +59,7 @@ def correct(chart: Published, corrections: Corrections) -> Corrected:
             found.icon = icon.safe(drawing)
             found.definition["icon_mark"] = hashlib.sha256(found.icon.encode()).hexdigest()[:8]
         else:
-            found.unfit["icon"] = "This SVG cannot be shown: it must be a drawing of at most 64 KiB, without links."
+            found.unfit["icon"] = "This SVG cannot be shown: it must be an image of at most 64 KiB, without links."
     if fields := corrections.get("fields"):
         found.schema = copy.deepcopy(dict(chart.schema))
         found.unfit |= _ask(found.schema, fields, chart)

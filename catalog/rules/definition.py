@@ -18,15 +18,15 @@ from catalog.rules.versions import is_version
 CATEGORIES = {
     "databases": "Databases",
     "streaming": "Streaming",
-    "caches": "Caches",
     "compute": "Compute",
     "machine-learning": "Machine learning",
+    "web": "Web",
+    "developer-tools": "Developer tools",
+    "caches": "Caches",
     "storage": "Storage",
     "observability": "Observability",
-    "web": "Web",
     "networking": "Networking",
     "security": "Security",
-    "developer-tools": "Developer tools",
     "cluster-tools": "Cluster tools",
     "other": "Other",
 }
@@ -200,7 +200,7 @@ def inconsistencies(
         if changed := sorted(path for path in sizes if find(suite.get("values", {}), path) is not None):
             found.append(f"conformance.values sets {changed[0]}, so another plan would be tested than it names.")
         if "binding" not in definition:
-            found.append("conformance needs a binding, with which its ledger logs in.")
+            found.append("conformance needs a binding, with which its test client logs in.")
     if "build" in definition:
         found += _build_problems(definition["build"], values, schema)
     found += _command_problems(definition)

@@ -40,11 +40,11 @@ def problems(definition: Mapping[str, Any]) -> Iterator[str]:
     """Yield why a procedure cannot run as its `upkeep` says."""
     for name, procedure in declared(definition).items():
         if "danger" in procedure:
-            yield f"The procedure {name} has a danger, which a person has to confirm, so it cannot have upkeep."
+            yield f"The procedure {name} has `danger`, which needs confirmation, so it cannot have `upkeep`."
         if sum(other["name"] == name for other in definition["procedures"]) > 1:
-            yield f"The procedure {name} has upkeep, so no other can have its name."
+            yield f"The procedure {name} has `upkeep`, so no other can have its name."
         if not _is_schedule(procedure["upkeep"]["schedule"]):
-            yield f"The upkeep of {name} needs a cron expression of five fields that runs at most hourly."
+            yield f"The `upkeep` of {name} needs a cron expression of five fields that runs at most hourly."
 
 
 def _is_schedule(expression: str) -> bool:

@@ -13,7 +13,7 @@ from catalog.models import Package
 from catalog.rules.definition import CATEGORIES
 from catalog.visibility import PUBLIC, Visibility, with_cards
 
-BADGES = {"curated": "Curated", "verified": "Verified publisher", "signed": "Signed", "deprecated": "Deprecated"}
+BADGES = {"curated": "Curated", "verified": "Verified provider", "signed": "Signed", "deprecated": "Deprecated"}
 _FILTERS = {
     "curated": Q(weight__gt=0),
     "verified": Q(provider__verified=True),

@@ -38,7 +38,7 @@ def test_a_publishers_corrections_apply_when_others_install_and_connect(api: Any
     given = {"name": "window-1.0.0.tgz", "mimeType": "application/gzip", "buffer": archive}
     upload = page.get_by_role("region", name="Publish a chart")
     upload.get_by_label("Chart archive").set_input_files(given)
-    upload.get_by_role("link", name="Check what people see").click()
+    upload.get_by_role("link", name="Review listing").click()
     connect = page.get_by_role("region", name="Connect page")
     expect(connect.get_by_text(area_text("providers", "originTexts.rules"))).to_have_count(2, timeout=WAIT)
 

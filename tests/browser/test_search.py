@@ -76,3 +76,17 @@ def test_docs_opens_the_manual_and_the_reference(sit: Callable[..., Seat], home:
         seat.page.emulate_media(color_scheme=scheme)
         seat.page.goto(seat.address + path)
         assert seat.overflow() <= 0 and seat.violations(scheme) == []
+
+
+@pytest.mark.parametrize("width", [1280, 360])
+def test_the_catalogue_has_logos_and_cards_of_one_height(sit: Callable[..., Seat], api: Api, width: int) -> None:
+    seat = sit(width=width)
+    page = seat.open(f"/o/{api.organization(f'store-{width}')}/catalogue")
+    seat.settle()
+    expect(page.get_by_role("region", name="Featured").get_by_role("link")).to_have_count(7)
+    cards = page.locator(".package-card")
+    assert cards.count() == cards.locator("img").count() > 20
+    page.wait_for_function("() => [...document.images].every((image) => image.naturalWidth > 0)")
+    assert len(set(cards.evaluate_all("(cards) => cards.map((card) => card.offsetHeight)"))) == 1
+    assert cards.evaluate_all("(cards) => cards.every((card) => card.scrollHeight <= card.clientHeight)")
+    assert seat.overflow() <= 0 and [found for scheme in SCHEMES for found in seat.violations(scheme)] == []

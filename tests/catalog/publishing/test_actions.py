@@ -286,6 +286,14 @@ def test_a_long_pause_that_a_package_declares_goes_with_the_promise_of_a_node(se
     assert conformance.caveats(published) == ["The loss of a node can pause writes for about 60 s."] * is_stated
 
 
+@pytest.mark.parametrize(
+    ("declared", "promise"), [({}, "Backup and restore"), ({"backedUp": False}, "Configuration backup")]
+)
+def test_backups_that_leave_the_data_out_are_not_promised_as_backups_of_it(declared, promise):
+    result = {"checks": [{"name": "restore", "outcome": "passed"}]}
+    assert conformance.promises(conformance.as_published(result, {"conformance": declared})) == [promise]
+
+
 def _publish_only(charts, name):
     for other in bundled.folders(charts):
         if other.name != name:

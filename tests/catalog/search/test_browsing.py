@@ -145,7 +145,7 @@ def test_badges_are_counted_and_narrow_the_rows(client, many):
     assert answer["results"][0]["badges"] == ["curated"]
     assert answer["facets"]["badges"] == [
         {"name": "curated", "title": "Curated", "count": 1},
-        {"name": "verified", "title": "Verified publisher", "count": 2},
+        {"name": "verified", "title": "Verified provider", "count": 2},
         {"name": "signed", "title": "Signed", "count": 1},
         {"name": "deprecated", "title": "Deprecated", "count": 2},
     ]

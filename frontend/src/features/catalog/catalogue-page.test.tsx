@@ -1,4 +1,4 @@
-import { screen, waitFor } from '@testing-library/react'
+import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { badges } from '../../components/badges'
 import { violations } from '../../test/axe'
@@ -31,8 +31,18 @@ const facets = {
     { name: 'streaming', title: 'Messages and streams', count: 1 },
   ],
 }
+/** Answers the list, and the separate request for the bundled packages with `bundled`. */
+function catalogue(list: (call: Call) => object, bundled: object[] = []): Call[] {
+  const calls: Call[] = []
+  answer('get', 'catalog/packages/', (call: Call) => {
+    if (call.url.searchParams.get('badge') === 'curated') return { ...listOf(bundled), facets }
+    calls.push(call)
+    return list(call)
+  })
+  return calls
+}
 const portal = () =>
-  answer('get', 'catalog/packages/', ({ url }: Call) => {
+  catalogue(({ url }) => {
     const q = url.searchParams.get('q') ?? ''
     const category = url.searchParams.get('category')
     const found = cards.filter((each) => each.name.includes(q) && (!category || each.category === category))
@@ -50,13 +60,15 @@ test('the search runs while typing and is kept in the URL', async () => {
   expect(calls.at(-1)?.url.searchParams.get('q')).toBe('kafka')
 })
 
-test('a card shows the promises that were tested with their caveats, and an untested one shows none', async () => {
+test('a card shows at most three badges and no caveats, and an untested one shows none', async () => {
   const caveats = ['Messages are not backed up.']
-  const conformance = { plan: 'standard', plan_title: 'Standard', promises: ['Restores'], caveats }
-  answer('get', 'catalog/packages/', { ...listOf([{ ...cards[0], conformance }, cards[1]]), facets })
+  const conformance = { plan: 'standard', plan_title: 'Standard', promises: ['Available', 'Restores'], caveats }
+  const crowded = { ...card('odd', 'Odd', 'databases'), badges: ['verified', 'signed', 'deprecated'], conformance }
+  catalogue(() => ({ ...listOf([{ ...cards[0], conformance }, cards[1], crowded]), facets }))
   renderAt('/o/tern/catalogue')
   const tested = await screen.findByRole('link', { name: /PostgreSQL/ })
-  for (const text of ['Restores', 'Standard', ...caveats]) expect(tested).toHaveTextContent(text)
+  expect(tested).toHaveTextContent(/in a sentence.AvailableRestores$/)
+  expect(screen.getByRole('link', { name: /Odd/ })).toHaveTextContent(/sentence.DeprecatedVerified providerSigned$/)
   expect(screen.getByRole('link', { name: /Kafka/ })).not.toHaveTextContent('Restores')
 })
 
@@ -130,7 +142,7 @@ test('a stack shows its number of services', async () => {
     kind: 'stack',
     members: [member('kafka'), member('spark')],
   }
-  answer('get', 'catalog/packages/', { ...listOf([...cards, stack]), facets, did_you_mean: null })
+  catalogue(() => ({ ...listOf([...cards, stack]), facets, did_you_mean: null }))
   renderAt('/o/tern/catalogue')
   const link = await screen.findByRole('link', { name: /Data stack/ })
   expect(link).toHaveTextContent('2 services')
@@ -141,7 +153,7 @@ test('a stack shows its number of services', async () => {
 test('packages of one name are one card, which leads to their publishers', async () => {
   const mine = { ...card('postgresql', 'PostgreSQL', 'databases'), publishers: 2 }
   const theirs = { ...mine, provider: { slug: 'acme', name: 'Acme' }, badges: ['deprecated'], successor: 'postgresql' }
-  const calls = answer('get', 'catalog/packages/', ({ url }: Call) => {
+  const calls = catalogue(({ url }) => {
     const found = url.searchParams.get('name') ? [mine, theirs].map((each) => ({ ...each, publishers: null })) : [mine]
     return { ...listOf(found), facets, did_you_mean: null }
   })
@@ -160,7 +172,7 @@ test('packages of one name are one card, which leads to their publishers', async
 })
 
 test('badges filter the list, and more is loaded on demand', async () => {
-  const calls = answer('get', 'catalog/packages/', ({ url }: Call) => ({
+  const calls = catalogue(({ url }) => ({
     ...listOf(url.searchParams.get('cursor') ? cards.slice(1) : cards.slice(0, 1)),
     next: url.searchParams.get('cursor') ? null : 'http://localhost/api/v1/catalog/packages/?cursor=2&grouped=true',
     facets,
@@ -174,20 +186,58 @@ test('badges filter the list, and more is loaded on demand', async () => {
   await waitFor(() => expect(calls.at(-1)?.url.searchParams.getAll('badge')).toEqual(['signed']))
 })
 
-test('cards are grouped by purpose in the order of the portal, with only their name and summary', async () => {
-  const more = [card('odd', 'Odd', 'other'), ...[...cards].reverse(), card('valkey', 'Valkey', 'caches')]
-  answer('get', 'catalog/packages/', { ...listOf(more.map((one) => ({ ...one, app_version: '18.6' }))), facets })
+test('cards are grouped by the categories of the filter, with only their name and summary', async () => {
+  const more = [...[...cards].reverse(), card('mariadb', 'MariaDB', 'databases')]
+  catalogue(() => ({ ...listOf(more), facets }))
   renderAt('/o/tern/catalogue')
   expect(await screen.findByRole('link', { name: /PostgreSQL/ })).toHaveTextContent(
-    /^PoPostgreSQLPostgreSQL in a sentence.$/,
+    /^PostgreSQLPostgreSQL in a sentence.$/,
   )
-  expect([...document.querySelectorAll('section :is(h2, h3)')].map((one) => one.textContent)).toEqual([
-    'Streaming and storage',
-    'Kafka',
-    'Databases and caches',
+  expect([...document.querySelectorAll('.categories :is(h2, h3)')].map((one) => one.textContent)).toEqual([
+    'Databases',
     'PostgreSQL',
-    'Valkey',
-    'More packages',
-    'Odd',
+    'MariaDB',
+    'Messages and streams',
+    'Kafka',
   ])
+})
+
+test('the featured row has bundled packages in its own order, and goes during a search', async () => {
+  const namesake = { ...card('spark', 'Not Spark', 'compute'), provider: { slug: 'acme', name: 'Acme' } }
+  catalogue(() => ({ ...listOf(cards), facets }), [...cards, namesake, card('nats', 'NATS', 'streaming')])
+  const { user } = renderAt('/o/tern/catalogue?cluster=lab')
+  const row = await screen.findByRole('region', { name: 'Featured' })
+  expect((await within(row).findAllByRole('link')).map((link) => link.getAttribute('href'))).toEqual([
+    '/o/tern/catalogue/kafka?cluster=lab',
+    '/o/tern/catalogue/postgresql?cluster=lab',
+  ])
+  await user.type(screen.getByRole('searchbox'), 'k')
+  await waitFor(() => expect(row).not.toBeInTheDocument())
+})
+
+test('a badge that every package has is not offered as a filter', async () => {
+  const all = { name: 'curated', title: 'Curated', count: 2 }
+  catalogue(() => ({ ...listOf(cards), facets: { ...facets, badges: [all, ...facets.badges] } }))
+  renderAt('/o/tern/catalogue')
+  expect(await screen.findByRole('navigation', { name: 'Badges' })).toHaveTextContent(/^BadgesSigned 1$/)
+})
+
+test('the public catalogue has the featured row, also with packages beyond its first page', async () => {
+  const shown = (name: string, title: string) => ({
+    ...card(name, title, 'machine-learning'),
+    provider: 'anywhere',
+    reference: name,
+  })
+  answer('get', 'catalog/public/', ({ url }: Call) => {
+    const wanted = url.searchParams.get('package')
+    if (wanted) return listOf(wanted === 'anywhere/webapp' ? [shown('webapp', 'Web app')] : [])
+    return { ...listOf([shown('kafka', 'Kafka')]), next: 'http://localhost/api/v1/catalog/public/?cursor=2' }
+  })
+  renderAt('/catalogue')
+  const row = within(await screen.findByRole('region', { name: 'Featured' }))
+  expect((await row.findAllByRole('link')).map((link) => link.getAttribute('href'))).toEqual([
+    '/catalogue/anywhere/kafka',
+    '/catalogue/anywhere/webapp',
+  ])
+  expect(screen.getByRole('region', { name: 'Machine learning' })).toHaveTextContent('Kafka')
 })

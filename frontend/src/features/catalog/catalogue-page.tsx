@@ -1,20 +1,25 @@
-/** The catalogue: search as you type, categories, sorting; the most wanted packages first. */
+/** The catalogue: search as you type, categories, sorting; featured packages first. */
 import { useDebouncedValue } from '@mantine/hooks'
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useRouter, useSearch } from '@tanstack/react-router'
 import { type ReactElement, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { Button, ButtonLink } from '../../components/button'
+import { Featured } from '../../components/featured'
 import { Icon } from '../../components/icon'
 import { PageHead } from '../../components/page'
 import { Empty, QueryView, Skeleton } from '../../components/states'
 import { destinationOf } from '../../lib/destination'
 import { count } from '../../lib/format'
+import { referenceOf } from '../../lib/packages'
 import { useOrg } from '../../lib/session'
 import { packagesQuery } from './api/packages'
+import { Card } from './components/card'
 import { DestinationNote } from './components/destination-note'
 import { FilterChips, Filters } from './components/filters'
 import { Shelves } from './components/shelves'
 import type { CatalogueSearch } from './rules/search'
+import { pageSize } from './rules/shelves'
+import { catalogTexts } from './rules/texts'
 
 const from = '/app/o/$org/catalogue'
 const orders: { sort: CatalogueSearch['sort']; label: string }[] = [
@@ -67,10 +72,11 @@ function CatalogueSkeleton(): ReactElement {
           <Skeleton key={n} />
         ))}
       </div>
-      <div className="offers">
+      <div className="package-cards">
         {[1, 2, 3, 4, 5, 6].map((n) => (
-          <div key={n} className="card pad">
-            <Skeleton height="2.25rem" />
+          <div key={n} className="card package-card">
+            <Skeleton width="3.5rem" height="3.5rem" />
+            <Skeleton />
           </div>
         ))}
       </div>
@@ -86,6 +92,9 @@ export function CataloguePage(): ReactElement {
   const [text, setText] = useState(search.q ?? '')
   const [q] = useDebouncedValue(text.trim(), 150)
   const packages = useInfiniteQuery(packagesQuery(search))
+
+  const destination = destinationOf(search)
+  const isBrowsing = !(search.q || search.name || search.category || search.sort)
 
   const { current: path } = useRef(history.location.pathname)
   const searchFor = useEffectEvent((typed: string) => {
@@ -110,7 +119,7 @@ export function CataloguePage(): ReactElement {
         lead={
           search.name
             ? 'Packages with the same name. Your organizations’ and curated packages come first.'
-            : 'Managed services, ready for your clusters.'
+            : 'Managed open-source services for your Kubernetes clusters.'
         }
         crumbs={
           search.name
@@ -150,14 +159,14 @@ export function CataloguePage(): ReactElement {
               <nav className="chips line" aria-label="Sort and filter">
                 {orders.map(({ sort, label }) => (
                   <Link
-                    key={sort || search.q ? label : 'Most wanted'}
+                    key={sort || search.q ? label : 'Recommended'}
                     className="chip"
                     to="/o/$org/catalogue"
                     params={{ org }}
                     search={{ ...search, sort }}
                     aria-current={search.sort === sort ? 'true' : undefined}
                   >
-                    {sort || search.q ? label : 'Most wanted'}
+                    {sort || search.q ? label : 'Recommended'}
                   </Link>
                 ))}
                 <FilterChips org={org} search={search} list={list} />
@@ -168,10 +177,19 @@ export function CataloguePage(): ReactElement {
               {list.results.length === 0 && <Nothing org={org} search={search} meant={list.did_you_mean} />}
               {list.results.length > 0 && list.did_you_mean && (
                 <p className="dim">
-                  Shown for <em>{list.did_you_mean}</em>, the closest match to <em>{search.q}</em>.
+                  Showing results for <em>{list.did_you_mean}</em>, the closest match to <em>{search.q}</em>.
                 </p>
               )}
-              <Shelves org={org} search={search} cards={list.results} />
+              {isBrowsing && !search.badge && !search.bind && <Featured org={org} destination={destination} />}
+              <Shelves
+                cards={list.results}
+                categories={isBrowsing ? list.facets.categories : null}
+                firstPage={pageSize}
+              >
+                {(item, heading) => (
+                  <Card key={referenceOf(item)} org={org} item={item} destination={destination} heading={heading} />
+                )}
+              </Shelves>
               {packages.hasNextPage && (
                 <div>
                   <Button busy={packages.isFetchingNextPage} onClick={() => void packages.fetchNextPage()}>
@@ -179,6 +197,7 @@ export function CataloguePage(): ReactElement {
                   </Button>
                 </div>
               )}
+              {list.results.length > 0 && <p className="tiny faint">{catalogTexts.trademarks}</p>}
             </div>
           </div>
         )}

@@ -1,21 +1,28 @@
 /** The catalogue as visitors see it: public packages, with their plans and prices. */
 import './public.css'
-import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { keepPreviousData, queryOptions, useQueries, useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import { type ReactElement, type ReactNode, useState } from 'react'
 import { api, type Output } from '../../api/client'
 import { ButtonLink } from '../../components/button'
+import { FeaturedRow, featuredNames } from '../../components/featured'
 import { Logo } from '../../components/icon'
 import { useTitle } from '../../components/page'
 import { SearchField } from '../../components/search-field'
 import { QueryView } from '../../components/states'
 import { Tile } from '../../components/tile'
+import { titleFromKey } from '../../lib/form/fields'
+import { PORTAL } from '../../lib/packages'
 import { sessionQuery } from '../../lib/session'
+import { CardFace, type HeadingLevel } from './components/card-face'
+import { Shelves } from './components/shelves'
+import { categoriesBySize } from './rules/shelves'
+import { catalogTexts } from './rules/texts'
 
 type PublicPackage = Output<'get', '/catalog/public/'>['results'][number]
 
-const usePublicPackages = (query: { q?: string; package?: string }) =>
-  useQuery({
+const publicPackagesQuery = (query: { q?: string; package?: string }) =>
+  queryOptions({
     queryKey: ['public-packages', query],
     queryFn: ({ signal }) => api.get('/catalog/public/', { query: { ...query, limit: 100 }, signal }),
     placeholderData: keepPreviousData,
@@ -39,9 +46,42 @@ function Frame({ title, children }: { title: string; children: ReactNode }): Rea
   )
 }
 
+/** In a large catalogue, the featured packages that are not on the first page are loaded one by one. */
+function PublicFeatured({ loaded, hasMore }: { loaded: PublicPackage[]; hasMore: boolean }): ReactElement {
+  const bundled = loaded.filter((item) => item.provider === PORTAL)
+  const missing = hasMore ? featuredNames.filter((name) => !bundled.some((item) => item.name === name)) : []
+  const more = useQueries({ queries: missing.map((name) => publicPackagesQuery({ package: `${PORTAL}/${name}` })) })
+  const found = [...bundled, ...more.flatMap(({ data }) => data?.results ?? [])]
+  return (
+    <FeaturedRow
+      bundled={more.some(({ isPending }) => isPending) ? undefined : found}
+      linkTo={(name) => ({ to: '/catalogue/$provider/$name', params: { provider: PORTAL, name } })}
+    />
+  )
+}
+
+function PublicCard({ item, heading }: { item: PublicPackage; heading: HeadingLevel }): ReactElement {
+  const { provider, name } = item
+  const managed = (
+    <span key="managed" className="tag">
+      Managed service available
+    </span>
+  )
+  return (
+    <Link className="card package-card" to="/catalogue/$provider/$name" params={{ provider, name }}>
+      <CardFace
+        item={item}
+        heading={heading}
+        byline={provider === PORTAL ? null : item.provider_name}
+        badges={item.offers_management ? [managed] : []}
+      />
+    </Link>
+  )
+}
+
 export function PublicCataloguePage(): ReactElement {
   const [q, setQ] = useState('')
-  const query = usePublicPackages({ q })
+  const query = useQuery(publicPackagesQuery({ q }))
   return (
     <Frame title="Catalogue">
       <div className="row">
@@ -51,26 +91,16 @@ export function PublicCataloguePage(): ReactElement {
         {({ results, next }) => (
           <>
             {results.length === 0 && <p className="dim">No public package matches.</p>}
-            <div className="offers">
-              {results.map((item) => (
-                <Link
-                  key={item.reference}
-                  className="card offer"
-                  to="/catalogue/$provider/$name"
-                  params={{ provider: item.provider, name: item.name }}
-                >
-                  <Tile name={item.name} title={item.title} iconUrl={item.icon_url} category={item.category} />
-                  <div>
-                    <div className="offer-head">
-                      <h2>{item.title}</h2>
-                      <small>{item.provider_name}</small>
-                    </div>
-                    <p title={item.summary}>{item.summary}</p>
-                  </div>
-                </Link>
-              ))}
-            </div>
+            {!q && <PublicFeatured loaded={results} hasMore={Boolean(next)} />}
+            <Shelves
+              cards={results}
+              categories={q ? null : categoriesBySize(results).map((name) => ({ name, title: titleFromKey(name) }))}
+              firstPage={results.length}
+            >
+              {(item, heading) => <PublicCard key={item.reference} item={item} heading={heading} />}
+            </Shelves>
             {next && <p className="dim">These are the first {results.length} packages. Search to find others.</p>}
+            {results.length > 0 && <p className="tiny faint">{catalogTexts.trademarks}</p>}
           </>
         )}
       </QueryView>
@@ -83,7 +113,7 @@ function Details({ item }: { item: PublicPackage }): ReactElement {
   return (
     <>
       <div className="row">
-        <Tile name={item.name} title={item.title} iconUrl={item.icon_url} category={item.category} size="lg" />
+        <Tile iconUrl={item.icon_url} size="lg" />
         <div className="break">
           <p>{item.summary}</p>
           <p className="dim">
@@ -115,7 +145,7 @@ function Details({ item }: { item: PublicPackage }): ReactElement {
 
 export function PublicPackagePage(): ReactElement {
   const params = useParams({ from: '/catalogue/$provider/$name' })
-  const query = usePublicPackages({ package: `${params.provider}/${params.name}` })
+  const query = useQuery(publicPackagesQuery({ package: `${params.provider}/${params.name}` }))
   return (
     <Frame title={query.data?.results[0]?.title ?? params.name}>
       <QueryView query={query} what="the package">

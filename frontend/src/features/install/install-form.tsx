@@ -124,7 +124,7 @@ export function InstallForm(props: InstallFormProps): ReactElement {
       <PageHead
         title={source?.isApp ? installTexts.appTitle[source.kind] : installTexts.title(item.title)}
         lead={leadOf(item, source)}
-        tile={<Tile name={item.name} title={item.title} iconUrl={item.icon_url} category={item.category} />}
+        tile={<Tile iconUrl={item.icon_url} />}
         crumbs={[
           { label: 'Catalogue', link: { to: '/o/$org/catalogue', params: { org }, search: destination } },
           {
@@ -226,6 +226,7 @@ export function InstallForm(props: InstallFormProps): ReactElement {
             refusal={state.refusal}
             valid={state.valid}
             checking={state.checking}
+            isWaiting={state.isWaiting}
             hasSourceProblem={extras.plan.hasProblem}
           />
           <div hidden={!fold[0]}>

@@ -1,5 +1,5 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
-import { http } from 'msw'
+import { delay, http } from 'msw'
 import { expect, test, vi } from 'vitest'
 import { formTexts } from '../../lib/form/texts'
 import { sharedTexts } from '../../lib/texts'
@@ -508,7 +508,7 @@ test.each(['name=db', 'name=db&namespace=shop&cluster=removed&from=s7'])(
   async (search) => {
     const { installs, preflights } = dataIsKeptOnLab()
     const { user } = renderAt(`${address}?${search}`)
-    await waitFor(() => expect(screen.getByRole('radio', { name: /lab has the kept data/ })).toBeChecked())
+    await waitFor(() => expect(screen.getByRole('radio', { name: /lab has the retained data/ })).toBeChecked())
     await waitFor(() => expect(preflights.at(-1)?.body).toMatchObject({ namespace: 'shop' }))
     expect(await screen.findByText(installTexts.dataLeft)).toBeInTheDocument()
     await user.click(await installButton())
@@ -1058,4 +1058,26 @@ test.each([
   await user.click(await installButton())
   await waitFor(() => expect(path()).toBe('/o/tern/operations/o1'))
   expect(installs.map(({ body }) => (body as { managed?: boolean }).managed)).toEqual([managed])
+})
+
+test('while the name is being suggested, the form is loading and shows no error', async () => {
+  portal()
+  server.use(http.post('*/api/v1/organizations/tern/services/names/', () => delay('infinite')))
+  const { user } = renderAt('/o/tern/catalogue/postgresql/install')
+  const name = await screen.findByLabelText('Service name')
+  expect(name).toBeValid()
+  expect(name).toHaveAccessibleDescription(installTexts.suggestingName)
+  expect(screen.getByText(installTexts.checking)).toBeInTheDocument()
+  expect(screen.queryByText(/could not be checked|Enter a name|Checked against/)).not.toBeInTheDocument()
+  await user.type(name, 'a{Backspace}')
+  expect(name).toBeInvalid()
+})
+
+test('without a suggested name, the form asks for one and the checks wait for it', async () => {
+  portal()
+  answer('post', 'organizations/tern/services/names/', problem('not_found', 'Not found', ''), 404)
+  renderAt('/o/tern/catalogue/postgresql/install')
+  expect(await screen.findAllByText(installTexts.checksWait)).toHaveLength(2)
+  expect(screen.getByLabelText('Service name')).toHaveAccessibleDescription('Enter a name.')
+  expect(screen.getByLabelText('Service name')).toBeValid()
 })

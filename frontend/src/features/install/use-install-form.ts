@@ -60,7 +60,11 @@ export interface InstallFormState {
   /** The resources that the install would request; null while unknown. */
   takes: Checked['requests']
   checking: boolean
+  /** The first check cannot start before the user enters a name or corrects a value. */
+  isWaiting: boolean
   checkError: string | null
+  /** The name is empty only because the suggestion has not arrived. */
+  isSuggestingName: boolean
   nameCheck: NameCheck | undefined
   nameChecking: boolean
   hasNameCheckFailed: boolean
@@ -186,7 +190,8 @@ export function useInstallForm({
   if (valid && debounced.name !== '' && JSON.stringify(debounced) !== JSON.stringify(lastValid)) setLastValid(debounced)
   const preflight = preflightQuery(org, lastValid.name ? lastValid : null)
   const check = useQuery(preflight)
-  const checking = check.isFetching || JSON.stringify(question) !== JSON.stringify(debounced)
+  const isSuggestingName = wanted === undefined && names.isPending
+  const checking = isSuggestingName || check.isFetching || JSON.stringify(question) !== JSON.stringify(debounced)
   const clusters = check.data?.clusters
   const picked = pickedCluster(draft.cluster, keptOn, clusters ?? [])
   const taken = clusters ? chooseCluster(picked, clusters) : null
@@ -220,7 +225,7 @@ export function useInstallForm({
     if (lacksSource) return 'Enter a repository or an image.'
     if (!valid) return installTexts.invalidValues
     if (hookTimeoutError(draft.hookTimeout)) return 'The hook timeout is invalid. Correct it first.'
-    if (name === '') return draft.name === '' || names.isError ? 'Enter a name.' : 'A name is being suggested…'
+    if (name === '') return isSuggestingName ? installTexts.suggestingName : 'Enter a name.'
     if (!nameFree) return names.data?.name.reason ?? 'This name cannot be used.'
     if (names.data?.namespace.reason) return names.data.namespace.reason
     if (check.error && !clusters) return 'Your clusters could not be checked.'
@@ -281,6 +286,8 @@ export function useInstallForm({
     valid,
     takes: meant?.requests?.pods ? meant.requests : null,
     checking,
+    isWaiting: !checking && check.isPending,
+    isSuggestingName,
     checkError: check.error ? `${asProblem(check.error).title}.` : null,
     nameCheck: names.data,
     hasNameCheckFailed: names.isError,

@@ -166,7 +166,8 @@ test('the checks of the conformance suite are listed with their figures, or with
     { name: 'node', title: 'Lose a node', outcome: 'not_checked', detail: 'The cluster has one node.', ...none },
   ]
   const about = { plan: 'small', plan_title: 'Small', tested_at: '2026-11-01T00:00:00Z', kubernetes: 'v1.36.3' }
-  answer('get', 'catalog/packages/kafka/', { ...item, conformance: { ...about, promises: [], caveats: [], checks } })
+  const caveats = ['Messages are not backed up.']
+  answer('get', 'catalog/packages/kafka/', { ...item, conformance: { ...about, promises: [], caveats, checks } })
   answer('post', 'organizations/tern/services/names/', problem('not_found', 'Not found', ''), 404)
   renderAt('/o/tern/catalogue/kafka')
   const card = within(await screen.findByRole('region', { name: conformanceTexts.title }))
@@ -174,6 +175,8 @@ test('the checks of the conformance suite are listed with their figures, or with
     within(card.getByRole('row', { name }))
       .getAllByRole('cell')
       .map((cell) => cell.textContent)
+  expect(card.getByRole('listitem')).toHaveTextContent('Messages are not backed up.')
+  expect(card.getByText(conformanceTexts.how('Small'))).toBeInTheDocument()
   expect(cells(/Kill a pod/).slice(1)).toEqual([conformanceTexts.outcomes.passed, '212', '0', '7.5 s'])
   expect(cells(/The cluster has one node/).slice(1)).toEqual([conformanceTexts.outcomes.not_checked])
 })

@@ -26,6 +26,7 @@ import { FitCard } from './components/fit-card'
 import { ManagementCard } from './components/management-card'
 import { Members } from './components/members'
 import { OperatorCard } from './components/operator-card'
+import { PurposeCard } from './components/purpose-card'
 import { needsOf } from './rules/needs'
 import { packageTexts } from './rules/texts'
 
@@ -183,7 +184,7 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
         title={item.title}
         lead={item.summary}
         crumbs={[{ label: 'Catalogue', link: { to: '/o/$org/catalogue', params: { org }, search } }]}
-        tile={<Tile name={item.name} title={item.title} iconUrl={item.icon_url} category={item.category} size="lg" />}
+        tile={<Tile iconUrl={item.icon_url} size="lg" />}
         acts={
           mayChange ? (
             <ButtonLink
@@ -221,7 +222,7 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
                 to="/p/$provider/packages/$package/versions/$version"
                 params={{ provider: item.provider.slug, package: item.name, version: item.version }}
               >
-                Correct what people see
+                Edit listing
               </Link>
             </>
           )}
@@ -229,13 +230,14 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
         </div>
         {item.listing === 'public' && (
           <a className="small" href={`/catalogue/${item.provider.slug}/${item.name}`}>
-            Link for new customers
+            Public page for new customers
           </a>
         )}
       </PageHead>
       {item.state === 'deprecated' && <Deprecated org={org} item={item} search={search} />}
       <div className="split">
         <div className="stack" style={{ '--gap': 'var(--aw-5)' }}>
+          <PurposeCard item={item} />
           {item.kind === 'stack' && <Members org={org} item={item} />}
           <Plans item={item} />
           <OperatorCard item={item} />
@@ -291,7 +293,7 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
           {item.kind === 'package' && (
             <p className="small">
               <Link to="/o/$org/services" params={{ org }} search={{ package: referenceOf(item) }}>
-                Services of this package
+                Your services of this package
               </Link>
             </p>
           )}
@@ -317,7 +319,9 @@ function Ready({ org, item }: { org: string; item: Package }): ReactElement {
           <summary className="pad">
             <Icon name="right" className="chev" />
             <h2>README</h2>
-            <span className="faint small">all values, and how to use the chart with Helm</span>
+            {item.kind === 'package' && (
+              <span className="faint small">all values, and how to use the chart with Helm</span>
+            )}
           </summary>
           {/* biome-ignore lint/security/noDangerouslySetInnerHtml: the server sanitizes this HTML */}
           <div className="pad prose" dangerouslySetInnerHTML={{ __html: below(item.readme_html) }} />

@@ -67,7 +67,7 @@ export function PortalProvidersPage(): ReactElement {
                   <th>Version</th>
                   <th>Provider</th>
                   <th>
-                    <span className="vh">Answer</span>
+                    <span className="vh">Decision</span>
                   </th>
                 </tr>
               </thead>

@@ -29,9 +29,9 @@ const states: Record<Corrected['state'], string> = {
     'A draft: only your organization sees it. ' +
     'It does not render on every Kubernetes version, so it cannot be published.',
   checked: 'A draft: only your organization sees it until you publish it.',
-  listed: 'Published. Corrections apply to this version and later ones, as soon as you save them.',
-  deprecated: 'Deprecated. Corrections apply to this version and later ones.',
-  withdrawn: 'Withdrawn. Corrections apply to this version and later ones.',
+  listed: 'Published. Edits apply to this version and later ones, as soon as you save them.',
+  deprecated: 'Deprecated. Edits apply to this version and later ones.',
+  withdrawn: 'Withdrawn. Edits apply to this version and later ones.',
 }
 
 export function CorrectPage(): ReactElement {
@@ -92,7 +92,7 @@ function Ready({ place, start }: { place: CorrectionTarget; start: Corrected }):
         return false
       },
     )
-  const save = async () => (await isSaved()) && toast('The corrections are saved.')
+  const save = async () => (await isSaved()) && toast('The listing is saved.')
   const publish = async () => {
     if (!(await isSaved())) return setPublishing(false)
     await state.list.mutateAsync().then(
@@ -121,10 +121,10 @@ function Ready({ place, start }: { place: CorrectionTarget; start: Corrected }):
       {problem ? <ProblemPanel problem={problem} alert /> : null}
       {state.list.error ? <ProblemPanel problem={state.list.error} alert /> : null}
       {left.length > 0 && (
-        <section className="note" aria-label="Corrections that do not apply">
+        <section className="note" aria-label="Edits that do not apply">
           <div>
             <p>
-              <b>Some corrections of {start.since || 'earlier versions'} do not apply to this version.</b> The chart’s
+              <b>Some edits made for {start.since || 'earlier versions'} do not apply to this version.</b> The chart’s
               own content is shown there.
             </p>
             <ul>
@@ -194,7 +194,7 @@ function Ready({ place, start }: { place: CorrectionTarget; start: Corrected }):
         danger
         onConfirm={() => guard.proceed?.()}
       >
-        <p>Unsaved corrections will be lost.</p>
+        <p>Unsaved changes will be lost.</p>
       </ConfirmDialog>
     </>
   )

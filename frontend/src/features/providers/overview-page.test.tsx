@@ -88,7 +88,7 @@ test('a viewer sees each failure once, and has no buttons', async () => {
   )
   renderAt('/p/acme')
   await screen.findByRole('heading', { name: 'Shop' })
-  const needs = within(screen.getByRole('region', { name: 'Needs you' }))
+  const needs = within(screen.getByRole('region', { name: 'Needs attention' }))
   expect(needs.getByText('carts of Beta')).toBeVisible()
   expect(needs.queryByText(providerTexts.unhealthy('Shop 1.0.0', 2, 3))).toBeNull()
   expect([...needs.queryAllByRole('button'), ...needs.queryAllByRole('link')]).toEqual([])

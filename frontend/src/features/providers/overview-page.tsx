@@ -154,7 +154,7 @@ export function OverviewPage(): ReactElement {
   const unfinished = rollouts.data?.filter(({ state }) => state === 'running' || state === 'paused')
   return (
     <>
-      <PageHead title="Overview" lead="Who needs you now, and how your packages are doing." />
+      <PageHead title="Overview" lead="What needs attention, and how your packages are doing." />
       {!incidents.isPending && (
         <NeedsCard
           provider={provider}

@@ -64,7 +64,7 @@ test('withdrawing says what becomes of running services, needs a reason, and can
   expect(await within(dialog).findByText('Say why.')).toBeInTheDocument()
   const done = answer('patch', `${place}versions/1.0.0/`, version('1.0.0', 'withdrawn'))
   await user.type(within(dialog).getByLabelText('Reason'), 'It loses data.')
-  await user.type(within(dialog).getByLabelText('Use instead'), '2.0.0')
+  await user.type(within(dialog).getByLabelText('Replacement'), '2.0.0')
   await user.click(within(dialog).getByRole('button', { name: 'Withdraw' }))
   await user.click(await screen.findByRole('button', { name: 'Undo' }))
   await waitFor(() => expect(done).toHaveLength(2))

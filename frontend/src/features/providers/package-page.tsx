@@ -58,7 +58,7 @@ function VersionRow({
       <td>
         <Link to="/p/$provider/packages/$package/versions/$version" params={params}>
           <b>{version.version}</b>
-          <span className="vh">: what people see</span>
+          <span className="vh">: edit listing</span>
         </Link>{' '}
         {version.channels.map((channel) => (
           <span className="tag brand" key={channel}>
@@ -102,13 +102,13 @@ function Ready({ item, provider }: { item: Package; provider: string }): ReactEl
           `${count(item.versions.length, 'version')}, ${count(entry?.installs ?? 0, 'service')}. ` +
           'Running services keep their version in every state.'
         }
-        tile={<Tile name={item.name} title={item.title} iconUrl={item.icon_url} category={item.category} />}
+        tile={<Tile iconUrl={item.icon_url} />}
         crumbs={[{ label: 'Packages', link: { to: '/p/$provider/packages', params: { provider } } }]}
       />
       <section className="card" aria-labelledby="versions">
         <header>
           <h2 id="versions">Versions</h2>
-          <span className="faint small">open one to correct its form and Connect page</span>
+          <span className="faint small">open one to edit its listing: card, form and Connect page</span>
         </header>
         <table className="flat">
           <thead>

@@ -59,7 +59,7 @@ test('adding a trusted job shows its publish command', async () => {
     environment: 'production',
   })
   const { user } = renderAt('/p/acme/settings')
-  await user.click(await screen.findByRole('button', { name: 'Add a job' }))
+  await user.click(await screen.findByRole('button', { name: 'Add a trusted publisher' }))
   const dialog = await screen.findByRole('dialog')
   await user.type(within(dialog).getByLabelText('Repository ID'), '42')
   await user.type(within(dialog).getByLabelText('Environment'), 'production')

@@ -22,7 +22,7 @@ function ForEverybody({ org }: { org: string }): ReactElement {
         isEmpty={(rows) => rows.length === 0}
         empty={
           <section className="card">
-            <Empty title="No repository is for everybody">
+            <Empty title="No portal-wide repositories yet">
               Add one to an organization that you own, and share it with everybody in the same dialog.
             </Empty>
           </section>

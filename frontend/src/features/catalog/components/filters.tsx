@@ -22,7 +22,7 @@ export function Filters({ org, search, list }: Props): ReactElement {
           search={{ ...search, category: undefined }}
           aria-current={search.category ? undefined : 'true'}
         >
-          Everything <span className="n">{all}</span>
+          All packages <span className="n">{all}</span>
         </Link>
         {list.facets.categories.map((each) => (
           <Link
@@ -88,9 +88,12 @@ export function FilterChips({ org, search, list }: Props): ReactElement {
   )
 }
 
-/** The badges that some package has, plus the selected ones so that they can be deselected. */
+/** The badges that narrow the list, plus the selected ones so that they can be deselected. */
 function badgesOf(search: CatalogueSearch, list: PackageList): PackageList['facets']['badges'] {
-  const known = list.facets.badges
+  const shown = list.facets.categories
+    .filter(({ name }) => !search.category || name === search.category)
+    .reduce((sum, each) => sum + each.count, 0)
+  const known = list.facets.badges.filter(({ name, count }) => count < shown || search.badge?.includes(name))
   const gone = (search.badge ?? []).filter((name) => !known.some((each) => each.name === name))
   return [...known, ...gone.map((name) => ({ name, title: name, count: 0 }))]
 }

@@ -1,30 +1,29 @@
-/** The cards: by purpose while nothing is asked for, else in one list. */
+/** Cards under the headings of their categories, or in one list. */
+import '../cards.css'
 import type { ReactElement } from 'react'
-import type { PackageCard } from '../../../api/types'
-import { destinationOf } from '../../../lib/destination'
-import { referenceOf } from '../../../lib/packages'
-import type { CatalogueSearch } from '../rules/search'
-import { shelvesOf } from '../rules/shelves'
-import { Card } from './card'
+import { type Category, shelvesOf } from '../rules/shelves'
+import type { HeadingLevel } from './card-face'
 
-export function Shelves(props: { org: string; search: CatalogueSearch; cards: PackageCard[] }): ReactElement {
-  const { org, search, cards } = props
-  const shelf = (some: PackageCard[], heading: 'h2' | 'h3') => (
-    <div className="offers">
-      {some.map((item) => (
-        <Card key={referenceOf(item)} org={org} item={item} destination={destinationOf(search)} heading={heading} />
-      ))}
-    </div>
-  )
-  if (search.q || search.name || search.category || search.sort) return shelf(cards, 'h2')
+interface Props<Item> {
+  cards: Item[]
+  /** Null for one list. */
+  categories: Category[] | null
+  /** How many cards the first page has. */
+  firstPage: number
+  children: (item: Item, heading: HeadingLevel) => ReactElement
+}
+
+export function Shelves<Item extends { category: string }>(props: Props<Item>): ReactElement {
+  const { cards, categories, firstPage, children: card } = props
+  if (!categories) return <div className="package-cards">{cards.map((item) => card(item, 'h2'))}</div>
   return (
-    <>
-      {shelvesOf(cards).map(([title, some]) => (
+    <div className="categories">
+      {shelvesOf(cards, categories, firstPage).map(([title, some]) => (
         <section key={title} aria-label={title}>
           <h2 className="block-head">{title}</h2>
-          {shelf(some, 'h3')}
+          <div className="package-cards">{some.map((item) => card(item, 'h3'))}</div>
         </section>
       ))}
-    </>
+    </div>
   )
 }

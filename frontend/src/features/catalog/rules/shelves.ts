@@ -1,26 +1,30 @@
-/** The catalogue's first page in groups, by what people come for. */
+/** The catalogue's first page, grouped by category. */
 
-const purposes: Record<string, string[]> = {
-  'Databases and caches': ['databases', 'caches'],
-  'Apps and jobs': ['web', 'compute'],
-  'Streaming and storage': ['streaming', 'storage'],
-  'Machine learning': ['machine-learning'],
-  'Operations and tools': ['observability', 'networking', 'security', 'developer-tools', 'cluster-tools'],
+export interface Category {
+  name: string
+  title: string
 }
-const others = 'More packages'
 
 export const pageSize = 60
 
-/**
- * The groups, in the order of their most wanted cards. Cards of later pages join the last group, so that "Show more"
- * moves nothing.
- */
-export function shelvesOf<Card extends { category: string }>(cards: Card[]): [title: string, cards: Card[]][] {
-  const shelves = new Map<string, Card[]>()
-  for (const [index, card] of cards.entries()) {
-    const purpose = Object.keys(purposes).find((title) => purposes[title]?.includes(card.category))
-    const title = (index < pageSize && purpose) || others
-    shelves.set(title, [...(shelves.get(title) ?? []), card])
-  }
-  return [...shelves].sort(([a], [b]) => Number(a === others) - Number(b === others))
+/** The groups in the order of the categories. Cards of later pages come last, so that "Show more" moves nothing. */
+export function shelvesOf<Card extends { category: string }>(
+  cards: Card[],
+  categories: Category[],
+  firstPage: number,
+): [title: string, cards: Card[]][] {
+  const first = cards.slice(0, firstPage)
+  const shelves = categories.map(({ name, title }): [string, Card[]] => [
+    title,
+    first.filter((card) => card.category === name),
+  ])
+  const shelved = new Set(shelves.flatMap(([, some]) => some))
+  shelves.push(['More packages', cards.filter((card) => !shelved.has(card))])
+  return shelves.filter(([, some]) => some.length > 0)
+}
+
+/** The names of the cards' categories, the largest first. */
+export function categoriesBySize(cards: { category: string }[]): string[] {
+  const size = (name: string) => cards.filter((card) => card.category === name).length
+  return [...new Set(cards.map((card) => card.category))].sort((a, b) => size(b) - size(a))
 }

@@ -35,19 +35,19 @@ function stepsOf(org: string): Step[] {
     {
       key: 'has_backups',
       title: 'Turn on backups',
-      why: 'They also give copies and previews their data.',
+      why: 'Copies and preview environments get their data from them too.',
       link: { to: '/o/$org/backups', params },
     },
     {
       key: 'has_app',
       title: 'Deploy an app',
-      why: 'From the address of its git repository.',
+      why: 'From the URL of its git repository.',
       link: { to: '/o/$org/catalogue/$package/install', params: { org, package: 'webapp' }, search: { source: 'git' } },
     },
     {
       key: 'has_channel',
       title: 'Add a notification channel',
-      why: 'It tells you when something fails.',
+      why: 'Get notified when something fails.',
       link: { to: '/o/$org/settings/channels', params, search: { add: true } },
     },
   ]

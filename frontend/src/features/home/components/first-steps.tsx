@@ -1,19 +1,16 @@
 /** The empty state of Home: two ways to start, and the error of a failed first attempt. */
 
-import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Attention } from '../../../api/types'
 import { Button, ButtonLink } from '../../../components/button'
+import { Featured } from '../../../components/featured'
 import { Icon } from '../../../components/icon'
 import { PageHead } from '../../../components/page'
 import { ProblemPanel } from '../../../components/problem-panel'
-import { Tile } from '../../../components/tile'
-import { referenceOf } from '../../../lib/packages'
 import { useMayChange, useSession } from '../../../lib/session'
 import { useStartPractice } from '../../../lib/start-practice'
 import { SampleButton } from '../../sample'
-import { popularQuery } from '../api/popular'
 import { homeTexts } from '../rules/texts'
 import { AttentionCard } from './attention-card'
 
@@ -22,7 +19,6 @@ export function FirstSteps({ org, problems }: { org: string; problems: Attention
   const { features } = useSession()
   const mayChange = useMayChange()
   const practice = useStartPractice(org)
-  const popular = useQuery(popularQuery).data ?? []
   // Not a `mutate` callback: the new cluster may unmount this page before the response arrives.
   const start = () =>
     void practice.mutateAsync(undefined).then(
@@ -77,9 +73,9 @@ export function FirstSteps({ org, problems }: { org: string; problems: Attention
               </p>
             </div>
             <ol>
-              <li>See a sample project: an app, its database with backups, Kafka and a model.</li>
+              <li>See a sample project: an app, a database with backups, a Kafka pipeline and a model.</li>
               <li>Simulate failures and see how they are reported.</li>
-              <li>Install the same on a real cluster later.</li>
+              <li>Install the same services on a real cluster later.</li>
             </ol>
             <div className="row">
               <SampleButton org={org} />
@@ -91,35 +87,11 @@ export function FirstSteps({ org, problems }: { org: string; problems: Attention
           </section>
         )}
       </div>
-      {popular.length > 0 && (
-        <section aria-labelledby="look">
-          <div className="sec-head">
-            <h2 id="look">What is in the catalogue</h2>
-            <Link className="end" to="/o/$org/catalogue" params={{ org }}>
-              Browse the catalogue
-            </Link>
-          </div>
-          <div className="shelf">
-            {popular.map((each) => (
-              <Link
-                key={each.name}
-                className="card pkg"
-                to="/o/$org/catalogue/$package"
-                params={{ org, package: referenceOf(each) }}
-              >
-                <div className="who">
-                  <Tile name={each.name} title={each.title} iconUrl={each.icon_url} category={each.category} />
-                  <span>
-                    <b>{each.title}</b>
-                    <small>{each.version}</small>
-                  </span>
-                </div>
-                <p>{each.summary}</p>
-              </Link>
-            ))}
-          </div>
-        </section>
-      )}
+      <Featured org={org} title="Featured in the catalogue">
+        <Link className="end" to="/o/$org/catalogue" params={{ org }}>
+          Browse the catalogue
+        </Link>
+      </Featured>
     </>
   )
 }

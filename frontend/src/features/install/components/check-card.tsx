@@ -20,11 +20,14 @@ export interface CheckCardProps {
   refusal: string | null
   valid: boolean
   checking: boolean
+  /** The first check has not started, because it needs a name or valid values. */
+  isWaiting: boolean
   hasSourceProblem: boolean
 }
 
 /** The text shown while there is no cluster to check. */
-function absence(clusters: Checked[] | undefined): string {
+function absence({ clusters, isWaiting }: CheckCardProps): string {
+  if (isWaiting) return installTexts.checksWait
   if (!clusters) return 'Your clusters could not be checked.'
   return clusters.length === 0 ? 'Connect a cluster to run the checks.' : installTexts.fitsNowhere
 }
@@ -52,7 +55,7 @@ function Findings(props: CheckCardProps & { checked: Checked }): ReactElement {
       {hasSourceProblem && (
         <li>
           <VerdictIcon verdict="degraded" label="Warning" />
-          <span>The build may fail. The reason is below the repository's address.</span>
+          <span>The build may fail. The reason is shown below the repository URL.</span>
         </li>
       )}
       {!hasSourceProblem && checked.findings.every((each) => each.level === 'note') && (
@@ -71,7 +74,7 @@ function Findings(props: CheckCardProps & { checked: Checked }): ReactElement {
 }
 
 export function CheckCard(props: CheckCardProps): ReactElement {
-  const { clusters, checked, takes, checking } = props
+  const { checked, takes, checking } = props
   return (
     <section className="card" aria-busy={checking}>
       <header>
@@ -86,7 +89,7 @@ export function CheckCard(props: CheckCardProps): ReactElement {
             ))}
           </div>
         )}
-        {!checked && !checking && <p className="dim">{absence(clusters)}</p>}
+        {!checked && !checking && <p className="dim">{absence(props)}</p>}
         {checked && <Findings {...props} checked={checked} />}
         {takes && (
           <p className="small dim check-sum">

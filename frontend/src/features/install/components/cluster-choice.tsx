@@ -27,6 +27,7 @@ export interface ClusterChoiceProps {
   /** An environment has decided the cluster, which is then the only one listed. */
   isFixed: boolean
   checking: boolean
+  isWaiting: boolean
   error: string | null
   onCluster: (id: string) => void
   onCheck: () => void
@@ -70,7 +71,7 @@ function Option({
   const summary = (
     <span>
       <b>{cluster.name}</b>
-      <PracticeTag cluster={cluster} /> {hasData && <span className="tag">has the kept data</span>}
+      <PracticeTag cluster={cluster} /> {hasData && <span className="tag">has the retained data</span>}
       <FindingsSummary findings={findings} />
     </span>
   )
@@ -121,6 +122,7 @@ export function ClusterChoice({
   kept,
   isFixed,
   checking,
+  isWaiting,
   error,
   onCluster,
   onCheck,
@@ -133,8 +135,10 @@ export function ClusterChoice({
         {error ??
           (checking
             ? `${installTexts.checking}${slow ? ` ${installTexts.slow}` : ''}`
-            : 'Checked against your choices.')}{' '}
-        {(!checking || slow) && (
+            : isWaiting
+              ? installTexts.checksWait
+              : 'Checked against your choices.')}{' '}
+        {(!checking || slow) && !isWaiting && (
           <button type="button" className="link-btn" onClick={onCheck}>
             {checking || error ? 'Retry' : 'Check again'}
           </button>
@@ -143,6 +147,7 @@ export function ClusterChoice({
       <div className={`pick${checking && clusters ? ' stale' : ''}`}>
         {!clusters &&
           !error &&
+          !isWaiting &&
           [1, 2].map((n) => (
             <div key={n} className="opt no">
               <span />
@@ -170,7 +175,7 @@ export function ClusterChoice({
         )}
       </div>
       {picked?.is_guest && <QuotaLeft org={org} cluster={picked.id} />}
-      {picked?.needs_approval && <p className="small dim">A second person must approve an install on {picked.name}.</p>}
+      {picked?.needs_approval && <p className="small dim">An install on {picked.name} requires approval.</p>}
     </>
   )
 }

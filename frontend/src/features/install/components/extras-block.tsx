@@ -11,7 +11,7 @@ export function ExtrasBlock({ state, extras }: { state: InstallFormState; extras
   if (offers.length === 0 && !app && !note && !project && !appDomain) return null
   return (
     <fieldset className="block">
-      <legend>With it</legend>
+      <legend>Add-ons</legend>
       <div className="stack" style={{ '--gap': 'var(--aw-2)' }}>
         {offers.map((offer) => (
           <CheckRow

@@ -52,7 +52,7 @@ export function MembersBlock(props: { item: Package; fields: FormField[]; state:
           const field = fields.find((each) => each.form.replaces === member.name)
           return (
             <li key={member.name} className={left && !field ? 'faint' : undefined}>
-              <Tile name={member.package} title={member.package_title} iconUrl={member.icon_url} />
+              <Tile iconUrl={member.icon_url} />
               <span className="grow break">
                 <b>{name ? `${name}-${member.name}` : member.title}</b>{' '}
                 <span className="dim">
@@ -61,7 +61,7 @@ export function MembersBlock(props: { item: Package; fields: FormField[]; state:
                 <span className="small dim member-note">
                   {left
                     ? field
-                      ? 'The main database of the existing service is used, with what it holds.'
+                      ? 'The main database of the existing service is used, with its data.'
                       : 'Skipped.'
                     : [asks ? requestsText(asks) : '', bound.length ? installTexts.boundTo(bound) : '']
                         .filter(Boolean)

@@ -1,13 +1,14 @@
 /** The name, validated as the user types. */
-import { type ReactElement, useLayoutEffect, useRef } from 'react'
+import { type ReactElement, useLayoutEffect, useRef, useState } from 'react'
 import type { Package } from '../../../api/types'
 import { Icon } from '../../../components/icon'
 import { installTexts } from '../rules/texts'
 import type { InstallFormState } from '../use-install-form'
 
-function nameHelp(state: InstallFormState): { text: string; good: boolean } {
+function nameHelp(state: InstallFormState, isTouched: boolean): { text: string; good: boolean } {
   const { name, nameCheck: check, nameChecking: checking, hasNameCheckFailed: hasCheckFailed } = state
-  if (name === '') return { text: 'Enter a name.', good: false }
+  if (state.isSuggestingName) return { text: installTexts.suggestingName, good: true }
+  if (name === '') return { text: 'Enter a name.', good: !isTouched }
   if (hasCheckFailed && !checking) return { text: installTexts.nameNotChecked, good: true }
   if (!check || checking) return { text: 'Checking…', good: true }
   if (!check.name.available) return { text: check.name.reason ?? 'This name is taken.', good: false }
@@ -16,7 +17,8 @@ function nameHelp(state: InstallFormState): { text: string; good: boolean } {
 
 export function NameBlock({ item, state }: { item: Package; state: InstallFormState }): ReactElement {
   const { name, namespace, nameCheck: check, ownErrors: errors } = state
-  const help = nameHelp(state)
+  const [isTouched, setTouched] = useState(false)
+  const help = nameHelp(state, isTouched)
   const field = useRef<HTMLInputElement>(null)
   const typed = useRef('')
   // Select a name that is suggested just before the user types, so that typing replaces it.
@@ -25,6 +27,7 @@ export function NameBlock({ item, state }: { item: Package; state: InstallFormSt
   }, [name])
   const type = (text: string) => {
     typed.current = text
+    setTouched(true)
     state.setName(text)
   }
   const nameError = errors.name?.join(' ') ?? (help.good ? null : help.text)

@@ -45,6 +45,7 @@ export function WhereBlock(props: {
         kept={state.nameCheck?.kept?.cluster ?? null}
         isFixed={place !== null}
         checking={state.checking}
+        isWaiting={state.isWaiting}
         error={state.checkError}
         onCluster={state.setCluster}
         onCheck={state.checkAgain}

@@ -27,7 +27,9 @@ export const installTexts = {
   notBound: (app: string, why: string) => `${app} was not bound: ${why}. Bind it in its settings.`,
   noProject: (why: string) => `The project was not created: ${why}. Create it under Projects.`,
   nameAvailable: 'Available.',
-  nameNotChecked: 'The name could not be checked for availability or kept data. Reload the page to retry.',
+  suggestingName: 'Suggesting a name…',
+  checksWait: 'The checks run once there is a name and the values are valid.',
+  nameNotChecked: 'The name could not be checked for availability or retained data. Reload the page to retry.',
   notChecked: 'Not checked yet',
   boundTo: (members: string[]) => `bound to ${members.join(', ')}`,
 }

@@ -1,7 +1,7 @@
 /** The result of the conformance suite that the provider has published with this version. */
 import type { ReactElement } from 'react'
 import type { Package } from '../../../api/types'
-import { Promises } from '../../../components/promises'
+import { Tested } from '../../../components/tested'
 import { Moment } from '../../../components/time'
 import { conformanceTexts as texts } from '../rules/texts'
 
@@ -15,15 +15,29 @@ export function ConformanceCard({ result }: { result: NonNullable<Package['confo
         </span>
       </header>
       <div className="pad stack" style={{ '--gap': 'var(--aw-2)' }}>
-        <Promises of={result} />
-        <p className="small dim">{texts.how}</p>
+        <div className="badges">
+          {result.promises.map((promise) => (
+            <Tested key={promise} promise={promise} />
+          ))}
+        </div>
+        <p className="small dim">{texts.how(result.plan_title)}</p>
+        {result.caveats.length > 0 && (
+          <div className="prose">
+            <h3>Caveats</h3>
+            <ul>
+              {result.caveats.map((caveat) => (
+                <li key={caveat}>{caveat}</li>
+              ))}
+            </ul>
+          </div>
+        )}
       </div>
       <table className="flat">
         <thead>
           <tr>
-            <th>Check</th>
-            <th>Outcome</th>
-            <th className="right">Acknowledged</th>
+            <th>Test</th>
+            <th>Result</th>
+            <th className="right">Writes</th>
             <th className="right">Lost</th>
             <th className="right">Longest pause</th>
           </tr>
@@ -35,14 +49,14 @@ export function ConformanceCard({ result }: { result: NonNullable<Package['confo
                 <b>{check.title}</b>
                 {check.detail && <div className="small dim">{check.detail}</div>}
               </td>
-              <td data-l="Outcome" colSpan={check.lost === null ? 4 : undefined}>
+              <td data-l="Result" colSpan={check.lost === null ? 4 : undefined}>
                 <span className={check.outcome === 'failed' ? 'tag warn' : undefined}>
                   {texts.outcomes[check.outcome]}
                 </span>
               </td>
               {check.lost !== null && (
                 <>
-                  <td data-l="Acknowledged" className="right">
+                  <td data-l="Writes" className="right">
                     {check.acknowledged}
                   </td>
                   <td data-l="Lost" className="right">

@@ -45,7 +45,7 @@ export function Members({ org, item }: { org: string; item: Package }): ReactEle
             <tr key={member.name}>
               <td>
                 <div className="who">
-                  <Tile name={member.package} title={member.package_title} iconUrl={member.icon_url} />
+                  <Tile iconUrl={member.icon_url} />
                   <span>
                     <Link to="/o/$org/catalogue/$package" params={{ org, package: member.package }}>
                       {member.title}

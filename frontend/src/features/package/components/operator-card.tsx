@@ -21,12 +21,12 @@ export function OperatorCard({ item }: { item: Package }): ReactElement {
               <>
                 <p className="break">
                   You or {offer.provider_name}. Choose “Managed by {offer.provider_name}” when you install, or later,
-                  and it gets the alerts of {formatList(offer.packages)} and makes the repairs.
+                  and the provider receives the alerts of {formatList(offer.packages)} and resolves them.
                 </p>
                 <AvailabilityTargets offer={offer} plans={item.plans} />
               </>
             ) : (
-              <p>You do, and its alerts go to you.</p>
+              <p>You operate it in your own cluster, and its alerts go to you.</p>
             )
           }
         </QueryView>

@@ -23,27 +23,29 @@ export const packageTexts = {
 export const managementTexts = {
   title: 'What is managed',
   backups: {
-    scheduled: 'On a schedule and on demand, once there is a storage for them.',
+    scheduled: 'On a schedule and on demand, once backup storage is set up.',
     on_demand: 'On demand, to an object store, once you turn them on.',
     procedure: 'On demand only. Keep a copy outside the cluster yourself.',
-    none: 'The package takes none.',
+    none: 'The package takes no backups.',
   },
   failover: {
     automatic: (plans: string) => `Automatic with ${plans}.`,
     manual: (plans: string) => `Not automatic. With ${plans}, you switch over to a replica.`,
-    none: () => 'The package declares none.',
+    none: () => 'The package has no failover.',
   },
   scaling: (components: string) => `${components}: you choose how many.`,
   onlyGrows: (components: string) => ` ${components} can only be added.`,
   partly: ' (partly)',
-  noScaling: 'The package declares none.',
-  ownAlerts: 'When it is unhealthy and, on a cluster with monitoring, by the package’s own rules.',
-  healthAlerts: 'When it is unhealthy.',
+  noScaling: 'The package has no replica count to change.',
+  ownAlerts: 'Sent when it is unhealthy and, on a cluster with monitoring, by the package’s alert rules.',
+  healthAlerts: 'Sent when it is unhealthy.',
   updates: 'New versions are offered with a preview, or installed automatically if you choose.',
 }
 
 export const conformanceTexts = {
-  title: 'What was tested',
-  how: 'The provider’s own client wrote throughout each check, and then looked for every write that was acknowledged.',
-  outcomes: { passed: 'Passed', failed: 'Failed', not_checked: 'Not checked' },
+  title: 'Test results',
+  how: (plan: string) =>
+    `Tested by its provider on the ${plan} plan. A test client wrote throughout each test, and then checked that no ` +
+    'acknowledged write was lost.',
+  outcomes: { passed: 'Passed', failed: 'Failed', not_checked: 'Not run' },
 }

@@ -45,13 +45,7 @@ export function CardCorrections({
       </header>
       <div className="pad stack">
         <div className="row nowrap-row">
-          <Tile
-            key={seen.icon}
-            name={name}
-            title={title || name}
-            category={corrections.category ?? seen.category}
-            iconUrl={seen.icon ? `data:image/svg+xml,${encodeURIComponent(seen.icon)}` : undefined}
-          />
+          <Tile iconUrl={seen.icon ? `data:image/svg+xml,${encodeURIComponent(seen.icon)}` : undefined} />
           <div className="grow break">
             <b>{title || name}</b>
             <p className="dim">{summary}</p>

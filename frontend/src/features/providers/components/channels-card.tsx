@@ -44,7 +44,7 @@ export function ChannelsCard({ item, reference }: { item: Package; reference: st
   return (
     <section className="card" aria-labelledby={`${id}-title`}>
       <header>
-        <h2 id={`${id}-title`}>Channels</h2>
+        <h2 id={`${id}-title`}>Release channels</h2>
         <span className="faint small">services that follow one are offered its version, and upgrade on request</span>
       </header>
       <div className="pad stack">

@@ -119,7 +119,7 @@ export function JobsCard({ provider }: { provider: string }): ReactElement {
         <span className="end">
           <OwnersOnly>
             <Button small onClick={() => setAdding(true)}>
-              Add a job
+              Add a trusted publisher
             </Button>
           </OwnersOnly>
         </span>
@@ -127,11 +127,13 @@ export function JobsCard({ provider }: { provider: string }): ReactElement {
       {remove.error ? <ProblemPanel problem={remove.error} alert /> : null}
       <QueryView
         query={query}
-        what="the jobs"
+        what="the trusted publishers"
         skeleton={<Skeleton height="3rem" />}
         isEmpty={(list) => list.length === 0}
         empty={
-          <Empty title="No trusted jobs yet">A job signs in with the token of its run; no secret is stored.</Empty>
+          <Empty title="No trusted publishers yet">
+            A trusted publisher is a CI job. It signs in with the token of its run; no secret is stored.
+          </Empty>
         }
       >
         {(list) => (

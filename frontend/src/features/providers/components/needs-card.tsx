@@ -33,7 +33,7 @@ export function NeedsCard({ provider, incidents, waiting, needs, isComplete }: P
   return (
     <section className="card" aria-labelledby="needs">
       <header>
-        <h2 id="needs">Needs you</h2>
+        <h2 id="needs">Needs attention</h2>
       </header>
       <ul>
         {incidents.map((incident, place) => (

@@ -7,8 +7,6 @@ import { Tile } from '../../../components/tile'
 export function PackageTile({ provider, entry }: { provider: string; entry: ProviderPackage }): ReactElement {
   return (
     <Tile
-      name={entry.package.name}
-      title={entry.package.title}
       iconUrl={apiUrl('/providers/{provider}/packages/{name}/icon/', { path: { provider, name: entry.package.name } })}
     />
   )

@@ -74,7 +74,7 @@ export function UploadCard({ provider }: { provider: string }): ReactElement {
               params={{ provider, package: upload.package, version: upload.version }}
               search={{ upload: upload.id }}
             >
-              Check what people see
+              Review listing
             </ButtonLink>
             {upload.version_state === 'checked' && !list.isSuccess && (
               <Button small variant="main" busy={list.isPending} onClick={() => list.mutate(upload)}>

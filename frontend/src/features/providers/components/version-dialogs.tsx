@@ -116,7 +116,7 @@ export function StateDialog({
             onChange={(event) => setReason(event.target.value)}
           />
           <Field
-            label="Use instead"
+            label="Replacement"
             maxLength={100}
             help="Another version of this package, or another package. Optional."
             value={successor}
@@ -165,7 +165,7 @@ export function SecurityDialog({
         <>
           <Button onClick={onClose}>Cancel</Button>
           {opened.security_notice && (
-            <Button onClick={() => save({ security_notice: '', affected_since: '' })}>Remove the mark</Button>
+            <Button onClick={() => save({ security_notice: '', affected_since: '' })}>Unmark</Button>
           )}
           <Button
             type="submit"

@@ -24,7 +24,7 @@ export const providerTexts = {
   running: 'Running',
   listed: 'is listed.',
   published: (title: string, version: string) => `${title} ${version} is published.`,
-  whoMayCorrect: 'Only owners of the organization can correct this and publish it.',
+  whoMayCorrect: 'Only owners of the organization can edit this listing and publish it.',
   installForm: 'Install form',
 }
 
@@ -40,4 +40,4 @@ export const progressTexts = {
 }
 
 /** Labels for the origin of an item on a package's Connect page. */
-export const originTexts = { publisher: 'corrected by you', package: 'from package.yaml', rules: 'found automatically' }
+export const originTexts = { publisher: 'edited by you', package: 'from package.yaml', rules: 'found automatically' }

@@ -47,7 +47,8 @@ export function NetworkFields({
           aria-describedby={`${id}-help`}
         />
         <span className="help" id={`${id}-help`}>
-          {errors?.ca?.join(' ') ?? 'In PEM. Builds, polling and backup jobs trust them besides the public ones.'}
+          {errors?.ca?.join(' ') ??
+            'In PEM. Builds, polling and backup jobs trust them in addition to the public ones.'}
         </span>
       </div>
       <div className="fields">
@@ -55,13 +56,13 @@ export function NetworkFields({
           label="Proxy"
           name="proxy"
           placeholder="http://proxy.example.org:3128"
-          help={`For builds and backup jobs.${settings.has_proxy_login ? ' An edit drops its login.' : ''}`}
+          help={`For builds and backup jobs.${settings.has_proxy_login ? ' Editing it removes its stored login.' : ''}`}
           defaultValue={settings.proxy}
           errors={errors?.proxy}
           autoComplete="off"
         />
         <Field
-          label="Reached without it"
+          label="Hosts that bypass the proxy"
           name="no_proxy"
           help="Such as .example.org,10.0.0.0/8."
           defaultValue={settings.no_proxy}
@@ -91,8 +92,14 @@ export function NetworkFields({
         <div className="stack" key={key}>
           <Field label="Host" name="login_host" placeholder="mirror.example.org" required autoComplete="off" />
           <div className="fields">
-            <Field label="Its user" name="login_user" required autoComplete="off" />
-            <Field label="Its password" name="login_password" type="password" required autoComplete="new-password" />
+            <Field label="Registry user" name="login_user" required autoComplete="off" />
+            <Field
+              label="Registry password"
+              name="login_password"
+              type="password"
+              required
+              autoComplete="new-password"
+            />
           </div>
           <div className="row">
             <Button onClick={() => setAdded(added.filter((one) => one !== key))}>Remove this login</Button>

@@ -1,6 +1,6 @@
 /** The portal's own packages, the most wanted first. */
 import { queryOptions } from '@tanstack/react-query'
-import { api } from '../../../api/client'
+import { api } from '../api/client'
 
 export const curatedPackagesQuery = queryOptions({
   queryKey: ['packages', 'curated'],
