@@ -9,6 +9,8 @@ export PATH := $(abspath $(ANYWHERE_HOME))/bin:$(abspath $(VENV))/bin:$(PATH)
 # What the commands below need when no portal is running: settings stop the start when a variable is missing.
 SETTINGS := DATABASE_URL=$${DATABASE_URL:-postgresql://anywhere@127.0.0.1/anywhere} \
 	ANYWHERE_SECRET_KEY=$${ANYWHERE_SECRET_KEY:-only-to-read-the-code}
+# Only from make's command line: a variable CLUSTER that the shell exports for another tool must connect nothing.
+CONNECT := $(if $(findstring command line,$(origin CLUSTER)),--cluster="$$CLUSTER")
 
 .DEFAULT_GOAL := help
 .PHONY: help run tools test release-test lint types bench schema lock image check-images
@@ -16,8 +18,8 @@ SETTINGS := DATABASE_URL=$${DATABASE_URL:-postgresql://anywhere@127.0.0.1/anywhe
 help: ## List the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-14s %s\n", $$1, $$2}'
 
-run: ## Start Anywhere on this machine (ANYWHERE_PORT, ANYWHERE_HOME, ANYWHERE_ADMIN_EMAIL, ANYWHERE_ADMIN_PASSWORD)
-	@exec $(PYTHON) scripts/bootstrap run
+run: ## Start Anywhere on this machine (CLUSTER=CONTEXT connects a cluster; ANYWHERE_PORT, ANYWHERE_HOME, ANYWHERE_ADMIN_EMAIL, ANYWHERE_ADMIN_PASSWORD)
+	@exec $(PYTHON) scripts/bootstrap run $(CONNECT)
 
 tools: ## Put everything for the tests in place, Chromium and the browser app apart
 	@$(PYTHON) scripts/bootstrap tools

@@ -2,7 +2,7 @@
 #   ANYWHERE_ADMIN_PASSWORD=… docker compose up --build    the password is needed at the first start only
 #   ANYWHERE_PRACTICE=0 docker compose up --build    without the practice cluster
 #   ANYWHERE_GATE_HOST=0.0.0.0 ANYWHERE_GATE_URL=http://THIS-MACHINE:8002 docker compose up    for agents of clusters elsewhere
-#   docker compose --profile cluster up          with a k3s beside it; its kubeconfig: docker compose cp k3s:/output/kubeconfig.yaml .
+#   docker compose --profile cluster up    with a k3s beside it, connected as the cluster `k3s`
 name: anywhere
 
 x-portal: &portal
@@ -105,21 +105,40 @@ services:
     command: [practice]
     scale: ${ANYWHERE_PRACTICE:-1}
 
+  # No `init`: k3s prepares cgroup v2 only as process 1.
   k3s:
     image: docker.io/rancher/k3s:v1.36.6-k3s1
     profiles: [cluster]
-    command: [server, --disable, traefik, --tls-san, k3s]
+    command: [server, --tls-san, k3s]
+    # The node is its host name and the password in /etc/rancher/node. Its volumes are bound to that node.
+    hostname: k3s
     privileged: true
     restart: unless-stopped
     environment:
       K3S_KUBECONFIG_OUTPUT: /output/kubeconfig.yaml
       K3S_KUBECONFIG_MODE: "644"
+    ulimits: {nproc: 65535, nofile: {soft: 65535, hard: 65535}}
+    ports: ["127.0.0.1:${K3S_HTTP_PORT:-80}:80"]  # Traefik, for the URLs of apps
     tmpfs: [/run, /var/run]
-    volumes: ["k3s:/var/lib/rancher/k3s", "kubeconfig:/output"]
+    volumes: ["k3s:/var/lib/rancher/k3s", "k3s-node:/etc/rancher/node", "kubeconfig:/output"]
+    healthcheck: {test: [CMD, kubectl, get, --raw, /readyz], interval: 5s, timeout: 10s, start_period: 5m}
+
+  # Connects that k3s unless it is connected; then ends. No other process of the portal can read its kubeconfig.
+  connect-k3s:
+    <<: *portal
+    profiles: [cluster]
+    command: [connect-k3s]
+    restart: "no"
+    volumes: ["home:/var/lib/anywhere", "kubeconfig:/output:ro"]
+    depends_on:
+      <<: *ready
+      worker: {condition: service_started}
+      k3s: {condition: service_healthy}
 
 volumes:
   home:
   postgres:
   valkey:
   k3s:
+  k3s-node:
   kubeconfig:

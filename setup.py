@@ -11,6 +11,7 @@ import sys
 from pathlib import Path
 
 from setuptools import setup
+from setuptools.command.bdist_wheel import bdist_wheel
 from setuptools.command.build_py import build_py
 
 ROOT = Path(__file__).resolve().parent
@@ -47,6 +48,23 @@ class BuildWithFiles(build_py):
             shutil.copytree(source, target / name) if source.is_dir() else shutil.copy2(source, target / name)
 
 
+class WheelForPlatforms(bdist_wheel):
+    """Tags the wheel so that pip refuses it where the dependencies cannot be installed."""
+
+    def get_tag(self) -> tuple[str, str, str]:
+        """Return the tags of Python, the ABI and the platforms."""
+        from platforms import TAGS
+
+        return "py3", "none", ".".join(TAGS)
+
+
+def check_platform() -> None:
+    """Raise SystemExit where the portal cannot be installed."""
+    import platforms
+
+    platforms.check()
+
+
 def build_browser_app() -> None:
     """Build frontend/dist; SystemExit with what to do when that fails."""
     from functools import partial
@@ -61,4 +79,5 @@ def build_browser_app() -> None:
         raise SystemExit("The browser app could not be built.")
 
 
-setup(cmdclass={"build_py": BuildWithFiles})
+check_platform()
+setup(cmdclass={"build_py": BuildWithFiles, "bdist_wheel": WheelForPlatforms})

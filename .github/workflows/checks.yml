@@ -1,5 +1,5 @@
 # Every push and pull request gets lint, types and the tests of the continuous run that need no cluster.
-# The other jobs use the official images, weekly and by hand.
+# The other jobs, on macOS and with the official images, run weekly and by hand.
 name: Checks
 
 on:
@@ -49,6 +49,23 @@ jobs:
       - run: python -m scripts.checks ci
         if: ${{ !cancelled() }}
 
+  macos:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: macos-15 # Apple silicon
+    timeout-minutes: 30
+    steps:
+      - *checkout
+      - name: Start with make run, and install a service on a practice cluster
+        run: |
+          ANYWHERE_ADMIN_PASSWORD=$(openssl rand -hex 16) make run >run.log 2>&1 &
+          until grep -q 'The command line is signed in' run.log; do kill -0 $! && sleep 5 || exit 1; done
+          .venv/bin/anywhere clusters add try --practice
+          .venv/bin/anywhere install valkey cache --wait
+          kill "$(cat .anywhere/run/lock)"
+          wait $!
+      - run: tail -n 100 run.log .anywhere/logs/*.log
+        if: failure()
+
   images:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     strategy:
@@ -75,7 +92,14 @@ jobs:
           ask / | grep '<script'
           jq -n '{email: "admin@anywhere.local", password: env.ANYWHERE_ADMIN_PASSWORD}' | ask /api/v1/auth/tokens/ --json @- |
             jq -r '"Authorization: Bearer " + .token' | ask /api/v1/account/ --header @- | jq -e '.organizations[0].slug'
-      - run: docker compose logs --tail 200
+      - name: Add k3s, which must be connected also after it is recreated
+        if: ${{ !cancelled() }}
+        run: |
+          docker compose --profile cluster run --rm connect-k3s
+          docker compose --profile cluster up --detach --force-recreate --wait k3s
+          docker compose --profile cluster run --rm connect-k3s
+          test "$(docker compose --profile cluster exec k3s kubectl get nodes -o name)" = node/k3s
+      - run: docker compose --profile cluster logs --tail 200
         if: failure()
 
   cluster:

@@ -32,6 +32,9 @@ def main():
             "Install it (Debian: apt-get install python3 python3-venv) or name one: make run PYTHON=/path/to/python3\n"
         )
         return 1
+    import platforms
+
+    platforms.check()
     sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "platform"))
     from plan import run_command
 

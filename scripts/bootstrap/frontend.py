@@ -47,7 +47,7 @@ def build_if_changed(paths: Paths, progress: Progress) -> str | None:
         progress,
         cwd=paths.frontend,
         env=environment(paths),
-        do="Read the message above. `make run` works again when the build does: (cd frontend && npm run build).",
+        do="Fix the error above, then run this again. To repeat only the build: (cd frontend && npm run build)",
         describe=lambda line: "building",
     )
     write_stamp(stamp, wanted)

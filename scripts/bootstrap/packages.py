@@ -29,7 +29,7 @@ def make_environment(paths: Paths, progress: Progress) -> str | None:
     """Make the virtual environment, with uv if it can be had; None when it is there."""
     if paths.python.exists() and works(paths.python):
         return None
-    progress.show("making it")
+    progress.show("creating it")
     run(
         [sys.executable, "-m", "venv", "--clear", paths.venv],
         progress,

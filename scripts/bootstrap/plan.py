@@ -18,11 +18,11 @@ COMMANDS = ("run", "test", "ci", "release", "tools", "helm", "lint")
 
 
 def run_command(arguments: list[str]) -> int:
-    """Run the command's steps; `run` then execs the launcher."""
-    if len(arguments) != 1 or arguments[0] not in COMMANDS:
+    """Run the command's steps; `run` then execs the launcher with the other arguments."""
+    command, *others = arguments or [""]
+    if command not in COMMANDS or (others and command != "run"):
         print(f"usage: python3 scripts/bootstrap {'|'.join(COMMANDS)}", file=sys.stderr)
         return 2
-    command = arguments[0]
     paths = here()
     paths.home.mkdir(parents=True, exist_ok=True)
     failed = prepare(command, paths)
@@ -31,7 +31,7 @@ def run_command(arguments: list[str]) -> int:
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
     sys.stdout.flush()
     os.chdir(paths.root)
-    os.execv(paths.python, [str(paths.python), "-m", "anywhere.launcher"])
+    os.execv(paths.python, [str(paths.python), "-m", "anywhere.launcher", "--welcome", *others])
 
 
 def prepare(command: str, paths: Paths) -> int:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import re
 import shutil
 import subprocess
@@ -20,18 +19,11 @@ from anywhere.cli.lib.errors import portal_not_installed
 from anywhere.launcher.paths import ROOT
 from tests.support.command_line import CommandLine
 from tests.support.portal import Portal, free_ports
+from tests.support.up import clean_environment
 from tests.support.waiting import PATIENCE
 
 pytestmark = pytest.mark.release("upgrades")
 REPOSITORY = f"git+file://{ROOT}"
-OF_THE_CHECKOUT = ("ANYWHERE_", "DATABASE_URL", "REDIS_URL", "DJANGO_", "PYTHON", "VIRTUAL_ENV")
-
-
-def clean_environment(**more: str) -> dict[str, str]:
-    """Return a user's shell environment: nothing from this checkout, including its Node and Helm."""
-    kept = {name: value for name, value in os.environ.items() if not name.startswith(OF_THE_CHECKOUT)}
-    path = [folder for folder in os.environ["PATH"].split(os.pathsep) if not folder.startswith(str(ROOT))]
-    return {**kept, "PATH": os.pathsep.join(path), **more}
 
 
 @dataclass(frozen=True)
@@ -90,7 +82,7 @@ def started(environment: Environment) -> Portal:
         {"ANYWHERE_HOME": "", "PYTHONPATH": ""},
         root=environment.folder,
         program=(environment.command, "up"),
-        shell=clean_environment(XDG_DATA_HOME=str(data)),
+        shell=clean_environment(XDG_DATA_HOME=str(data), XDG_CONFIG_HOME=str(data / "config")),
     ).start(300)
 
 
@@ -132,7 +124,11 @@ def test_a_package_installed_from_git_runs_and_installs_a_service(from_git: Envi
 
 def test_a_built_wheel_runs_and_installs_a_service(new_environment: Callable[[], Environment], tmp_path: Path) -> None:
     environment = new_environment()
-    environment.pip("install", wheel_of(environment, "with"))
+    wheel = wheel_of(environment, "with")
+    for other in ("macosx_14_0_x86_64", "win_amd64"):
+        pip = (environment.folder / "venv/bin/pip", "install", "--dry-run", "--no-deps", "--target", "none")
+        assert "not a supported wheel" in environment.run(*pip, "--platform", other, wheel, code=1).stderr
+    environment.pip("install", wheel)
     portal = started(environment)
     try:
         use(portal, environment, tmp_path)

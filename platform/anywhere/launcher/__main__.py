@@ -1,7 +1,11 @@
-"""`python -m anywhere.launcher`: runs Anywhere on this machine until it is stopped."""
+"""`python -m anywhere.launcher`: runs Anywhere on this machine until it is stopped.
+
+`anywhere up` and `make run` add `--welcome`. Without it, the launcher touches no file of the user outside the home.
+"""
 
 from __future__ import annotations
 
+import argparse
 import sys
 
 from anywhere.launcher.errors import CannotStart
@@ -12,8 +16,18 @@ from anywhere.launcher.screen import explain
 
 def main() -> int:
     """Run Anywhere; 1 when it cannot start."""
+    parser = argparse.ArgumentParser(prog="python -m anywhere.launcher")
+    parser.add_argument("--welcome", action="store_true", help="sign the CLI in and list the kubeconfig contexts")
+    parser.add_argument("--cluster", default="", metavar="CONTEXT", help="also connect this context")
+    given = parser.parse_args()
+    welcome = [sys.executable, "-P", "-m", "anywhere.launcher.welcome", given.cluster]
     try:
-        return run(read_options())
+        options = read_options()
+        if given.cluster:
+            from anywhere.launcher import contexts
+
+            contexts.find().choose(given.cluster)
+        return run(options, welcome if given.welcome or given.cluster else ())
     except CannotStart as error:
         explain(error)
         return 1

@@ -48,7 +48,9 @@ def main(arguments: Sequence[str]) -> int:
     options = read_options()
     home = Home(options.home)
     if not is_running(home):
-        print(f"No portal runs from {home.path}. Start it, or set ANYWHERE_HOME.", file=sys.stderr)
+        print(
+            f"No portal is running with the data folder {home.path}. Start it, or set ANYWHERE_HOME.", file=sys.stderr
+        )
         return 1
     environment = environment_of(options, home)
     os.chdir(ROOT)

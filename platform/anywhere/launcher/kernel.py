@@ -104,6 +104,13 @@ def kill(pid: int, number: int = signal.SIGKILL) -> bool:
     return True
 
 
+def kill_tree(pid: int, number: int) -> None:
+    """Send a signal to a process and all its descendants."""
+    with suppress(psutil.Error):
+        for one in (pid, *(child.pid for child in psutil.Process(pid).children(recursive=True))):
+            kill(one, number)
+
+
 def kill_group(pid: int, number: int = signal.SIGKILL) -> bool:
     """Send a signal to the process group that a child leads; return False when the group is empty."""
     try:

@@ -11,7 +11,7 @@ from typing import Any
 from anywhere.launcher import errors
 from anywhere.lib.installation import ROOT
 
-REPLACEABLE = {"state.json": "If you have no copy, delete the file: it only records ports and what was prepared."}
+REPLACEABLE = {"state.json": "If you have no backup, delete the file: it only records ports and what was prepared."}
 
 
 @dataclass(frozen=True)

@@ -2,6 +2,7 @@
 
 NAME is web, events, worker, beat, watcher, gate or practice. `prepare` brings the database up to date and exits; with
 `--keys` it first generates the keys in ANYWHERE_HOME. `charts` puts the bundled charts into the chart cache and exits.
+`connect-k3s` connects the k3s of docker-compose.yml and exits.
 """
 
 from __future__ import annotations
@@ -19,7 +20,8 @@ from anywhere.launcher.paths import Home, write_private
 from anywhere.lib import env
 
 USAGE = (
-    "usage: python -m anywhere.launcher.process web|events|worker|beat|watcher|gate|practice|charts|prepare [--keys]"
+    "usage: python -m anywhere.launcher.process "
+    "web|events|worker|beat|watcher|gate|practice|charts|connect-k3s|prepare [--keys]"
 )
 
 
@@ -42,6 +44,7 @@ def command_of(arguments: Sequence[str], environment: Mapping[str, str]) -> list
         "prepare": [*manage, "ensure_ready", "--migrate"],
         "prepare --keys": [*manage, "ensure_ready", "--migrate"],
         "charts": [*manage, "ensure_ready", "--only-charts"],
+        "connect-k3s": [sys.executable, "-m", "anywhere.launcher.k3s", "/output/kubeconfig.yaml", "k3s"],
     }
     return (known | commands(listening)).get(" ".join(arguments))
 

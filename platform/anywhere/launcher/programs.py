@@ -19,7 +19,10 @@ from anywhere.launcher.program import MARK, Program
 from anywhere.launcher.steps import Progress, StepFailed
 from anywhere.lib.installation import ROOT, has_practice, python_path
 
-LEFT_OUT = {"ANYWHERE_ADMIN_PASSWORD", "PYTHONDONTWRITEBYTECODE", "PYTHONHOME", "PYTHONPATH", "DJANGO_SETTINGS_MODULE"}
+LEFT_OUT = {
+    "ANYWHERE_ADMIN_PASSWORD", "KUBECONFIG", "PYTHONDONTWRITEBYTECODE", "PYTHONHOME", "PYTHONPATH",
+    "DJANGO_SETTINGS_MODULE",
+}  # fmt: skip
 
 NEEDED_FIRST = ("web", "worker", "events")
 

@@ -6,7 +6,7 @@ import fcntl
 import os
 import signal
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 
 from anywhere.launcher import errors, kernel
@@ -30,8 +30,11 @@ PREPARATION = "Database, first administrator, bundled packages"
 READY_WITHIN = 120.0
 
 
-def run(options: Options) -> int:
-    """Start everything, announce readiness and supervise until asked to stop; return 0 after a clean shutdown."""
+def run(options: Options, when_ready: Sequence[str] = ()) -> int:
+    """Start everything, announce readiness and supervise until asked to stop; return 0 after a clean shutdown.
+
+    `when_ready` is a command to run after the announcement.
+    """
     started = time.monotonic()
     home = Home.of(options.home)
     with single_instance(home), ExitStack() as held:
@@ -50,6 +53,8 @@ def run(options: Options) -> int:
             start_application(options, home, environment, supervisor)
             if not supervisor.stopping:
                 announce(options, home, new_password, time.monotonic() - started)
+            if when_ready and not supervisor.stopping:
+                supervisor.run_once(when_ready)
             while not supervisor.stopping:
                 supervisor.wait(supervisor.next_wake())
         finally:
@@ -196,8 +201,8 @@ def wait_until_ready(options: Options, supervisor: Supervisor) -> None:
 def announce(options: Options, home: Home, new_password: str | None, seconds: float) -> None:
     """Say that Anywhere is ready and how to sign in."""
     report(f"Anywhere is ready at {options.address}")
-    if new_password:
-        report(f"Sign in as {options.admin_email} with the password {new_password} (kept in {home.admin_password}).")
+    if new_password and "JOURNAL_STREAM" not in os.environ:  # under systemd, the output is a log
+        report(f"Sign in as {options.admin_email} with the password {new_password} (saved in {home.admin_password}).")
     elif options.admin_password:
         report(f"Sign in as {options.admin_email} with the password from ANYWHERE_ADMIN_PASSWORD.")
     elif home.admin_password.exists():

@@ -32,4 +32,4 @@ def step(title: str) -> Iterator[None]:
 
 def explain(error: CannotStart) -> None:
     """Print what keeps Anywhere from starting and what to do."""
-    print(f"Anywhere does not start: {error.what}\nWhat to do: {error.do}", file=sys.stderr, flush=True)
+    print(f"Anywhere cannot start: {error.what}\nWhat to do: {error.do}", file=sys.stderr, flush=True)

@@ -119,7 +119,7 @@ def run(
         raise KeyboardInterrupt
     if process.returncode:
         name = Path(str(command[0])).name
-        raise StepFailed(f"{name} ended with {process.returncode}", do, "".join(lines[-25:]))
+        raise StepFailed(f"{name} exited with code {process.returncode}", do, "".join(lines[-25:]))
     return "".join(lines)
 
 

@@ -8,7 +8,8 @@ import select
 import signal
 import subprocess
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -49,6 +50,7 @@ class Supervisor:
     children: dict[str, Child] = field(default_factory=dict)
     stopping: bool = False
     adopts: bool = False  # only a process with no other children may treat unknown children as orphans
+    _errand: subprocess.Popen[bytes] | None = None
     _wake: tuple[int, int] | None = None
     _orphans_due: float = 0.0
     _logs_due: float = 0.0
@@ -80,6 +82,18 @@ class Supervisor:
         child.started_at = time.monotonic()
         child.start_due = 0.0
         child.process = child.program.start(child.log)
+
+    def run_once(self, command: Sequence[str]) -> None:
+        """Run a command at our terminal and keep supervising; a stop ends it with all that it has started."""
+        # This process has one thread, so preexec_fn is safe.
+        self._errand = subprocess.Popen(command, preexec_fn=kernel.die_with_parent(signal.SIGTERM))  # noqa: PLW1509
+        while self._errand.poll() is None and not self.stopping:
+            self.wait(self.next_wake())
+        if self._errand.poll() is None:
+            kernel.kill_tree(self._errand.pid, signal.SIGTERM)
+            with suppress(subprocess.TimeoutExpired):
+                self._errand.wait(GRACE_FOR_PROGRAMS)
+        self._errand = None
 
     def wait(self, seconds: float) -> None:
         """Sleep until something happens or the time is over, then check every process."""
@@ -120,9 +134,9 @@ class Supervisor:
         child.start_due = now + pause
         name, end = child.program.name, describe_exit(child.last_exit)
         if child.quick_ends < CRASH_LOOP_EXITS:
-            self.report(f"{name} {end}; it starts again in {pause:.1f} s.")
+            self.report(f"{name} {end}; restarting it in {pause:.1f} s.")
         elif child.quick_ends == CRASH_LOOP_EXITS:
-            self.report(f"{name} {end} and keeps exiting: read {child.log}. It is restarted each time.")
+            self.report(f"{name} {end} and keeps exiting. See {child.log}. It is restarted each time.")
         self._orphans_due = 0.0
 
     def end_orphans(self) -> None:
@@ -146,7 +160,8 @@ class Supervisor:
             self._orphans_due = 0.0  # its children are ours now
 
     def _known(self) -> set[int]:
-        return {child.process.pid for child in self.children.values() if child.process is not None}
+        processes = (self._errand, *(child.process for child in self.children.values()))
+        return {process.pid for process in processes if process is not None}
 
     def next_wake(self) -> float:
         """Return the seconds until something is due."""

@@ -52,15 +52,15 @@ def test_keys_are_made_once_as_private_files(tmp_path: Path) -> None:
 
 def test_compose_runs_every_process_and_what_they_need() -> None:
     assert set(COMPOSE["services"]) == set(OURS) | {"postgres", "valkey", "k3s"}
-    assert set(OURS) == {"prepare", "web", "events", "gate", "worker", "beat", "watcher", "practice"}
+    assert set(OURS) == {"prepare", "web", "events", "gate", "worker", "beat", "watcher", "practice", "connect-k3s"}
     for name, service in OURS.items():
         assert service["command"][0] == name
         assert command_of(service["command"], {}) is not None
 
 
-def test_compose_opens_two_ports_on_the_loopback_interface_alone() -> None:
+def test_compose_opens_its_ports_on_the_loopback_interface_alone() -> None:
     published = [port for service in compose_services().values() for port in service.get("ports", [])]
-    assert published == ["127.0.0.1:8000:8000", "127.0.0.1:8002:8000"]
+    assert published == ["127.0.0.1:8000:8000", "127.0.0.1:8002:8000", "127.0.0.1:80:80"]
 
 
 def test_compose_opens_the_gate_alone_to_agents_of_other_machines() -> None:
@@ -102,7 +102,23 @@ def test_compose_gives_our_processes_no_privileges() -> None:
 
 def test_compose_starts_the_processes_after_the_database_is_up_to_date() -> None:
     for name in set(OURS) - {"prepare"}:
-        assert OURS[name]["depends_on"] == {"prepare": {"condition": "service_completed_successfully"}}
+        assert OURS[name]["depends_on"]["prepare"] == {"condition": "service_completed_successfully"}
+
+
+def test_compose_connects_k3s_by_the_file_that_it_writes_and_a_name_in_its_certificate() -> None:
+    k3s, connect = COMPOSE["services"]["k3s"], OURS["connect-k3s"]
+    *_, file, host = command_of(connect["command"], {}) or []
+    assert file == k3s["environment"]["K3S_KUBECONFIG_OUTPUT"]
+    assert k3s["command"] == ["server", "--tls-san", host] and COMPOSE["services"][host] is k3s
+    assert connect["profiles"] == k3s["profiles"] and connect["depends_on"]["k3s"] == {"condition": "service_healthy"}
+    readers = [name for name, one in OURS.items() if f"kubeconfig:{Path(file).parent}" in str(one["volumes"])]
+    assert readers == ["connect-k3s"]
+
+
+def test_a_recreated_k3s_is_the_same_node() -> None:
+    k3s = COMPOSE["services"]["k3s"]
+    assert k3s["hostname"]
+    assert {"/etc/rancher/node", "/var/lib/rancher/k3s"} <= {mount.split(":")[1] for mount in k3s["volumes"]}
 
 
 def test_every_volume_of_compose_is_declared() -> None:

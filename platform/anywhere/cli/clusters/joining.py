@@ -5,6 +5,7 @@ from __future__ import annotations
 import shutil
 import subprocess
 import time
+from collections.abc import Mapping
 from typing import Annotated, Any
 
 import typer
@@ -30,18 +31,19 @@ def join(
         bool, typer.Option("--replace", help="Replace the credential of the existing cluster, even if it is valid.")
     ] = False,
     agent: Annotated[
-        bool, typer.Option("--agent", help="Reach it through an agent, even if the portal could connect to it itself.")
+        bool, typer.Option("--agent", help="Use an agent, even if the portal can reach the cluster directly.")
     ] = False,
     agent_proxy: Annotated[str, typer.Option(help="The HTTP proxy through which the agent reaches the portal.")] = "",
     agent_no_proxy: Annotated[str, typer.Option(help="Hosts that bypass the proxy.")] = "",
     agent_ca: Annotated[str, typer.Option(help="A file with the CA of the portal's certificate, for the agent.")] = "",
     run: Annotated[bool, typer.Option("--run", help="Run the command here, with this machine's kubectl.")] = False,
-    wait: Annotated[bool, output.wait_option("Wait until somebody has run it and the cluster is connected.")] = True,
-    timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 1800,
+    wait: Annotated[bool, output.wait_option("Wait until the cluster is connected.")] = True,
+    timeout: Annotated[float, typer.Option(help="Maximum time to wait, in seconds.")] = 1800,
 ) -> int:
-    """Connect a cluster by one command that runs where kubectl works.
+    """Connect a cluster with one command that uses your kubectl.
 
-    It works with every way kubectl signs in. With --json and without --run, it prints the command and does not wait.
+    It supports every authentication method of kubectl. With --json and without --run, it prints the command and does
+    not wait.
     """
     client = connected()
     given: dict[str, Any] = (
@@ -53,12 +55,14 @@ def join(
     given |= {"agent": agent, "agent_options": {key: value for key, value in options.items() if value}}
     invitation = client.post(f"{client.org}clusters/join/", given)
     if run:
-        _run(client, invitation)
+        if not run_script(client, invitation):
+            client.call("DELETE", f"{client.org}clusters/join/{invitation['id']}/")
+            return FAILED
     elif output.options.json:
         output.document(invitation)
         return DONE
     else:
-        output.err.print("Run this where kubectl works. It works once, for 30 minutes:")
+        output.err.print("Run this where kubectl can access the cluster. It can be used once, within 30 minutes:")
         output.out.print(Text(invitation["command"]), soft_wrap=True)
     if not wait:
         return DONE
@@ -73,16 +77,13 @@ def join(
     return DONE
 
 
-def _run(client: Client, invitation: dict[str, Any]) -> None:
-    """Run the script with this machine's shell; its own messages go to standard error."""
+def run_script(client: Client, invitation: dict[str, Any], environment: Mapping[str, str] | None = None) -> bool:
+    """Run the script with this machine's shell and return whether it succeeded; its messages go to standard error."""
     shell = shutil.which("sh")
     if shell is None:
         raise errors.shell_missing()
     script = client.http.get(_script_url(client, invitation["command"])).text
-    done = subprocess.run([shell], input=script, text=True, check=False)
-    if done.returncode:
-        client.call("DELETE", f"{client.org}clusters/join/{invitation['id']}/")
-        raise typer.Exit(FAILED)
+    return subprocess.run([shell], input=script, text=True, env=environment, check=False).returncode == 0
 
 
 def _script_url(client: Client, command: str) -> str:
