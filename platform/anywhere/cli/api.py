@@ -29,7 +29,7 @@ def api(
     if_match: Annotated[str, typer.Option(help="The ETag that the change is based on.")] = "",
     paginate: Annotated[bool, typer.Option("--paginate", help="Print the results of all pages as one list.")] = False,
 ) -> None:
-    """Send a request to the REST API and print the response; for what has no command of its own."""
+    """Send a request to the REST API and print the response. Use it for anything that has no command."""
     client = connected()
     path = path.removeprefix("/").removeprefix("api/v1/")
     if "{org}" in path:

@@ -10,9 +10,10 @@ from typer.core import TyperArgument, TyperCommand, TyperGroup, TyperOption
 # What the value of an option is called. Any other is NUMBER, or is named like its option: `--cluster CLUSTER`.
 # An option whose meaning differs from command to command has a `metavar` of its own.
 VALUE_NAMES = {
+    "COMMAND": "--build --export --import --install --node-command --release",
     "DOMAIN": "--app-domain --dns-domain",
     "DOMAINS": "--allowed-domains",
-    "DURATION": "--expires --for",
+    "DURATION": "--expires --for --watch",
     "EMAIL": "--actor --add --break-glass --person --remove --sender",
     "FILE": "--agent-ca --ca --ca-file --correct --file --icon --input --key-file --kubeconfig --notes --output "
     "--secrets-file --settings --ssh-key --values --workflow",
@@ -23,11 +24,13 @@ VALUE_NAMES = {
     "KEY=FILE": "--set-file",
     "KEY=JSON": "--set-json",
     "KEY=VALUE": "--label --set --set-string",
+    "MEMBER": "--without",
     "MINUTES": "--down-after --overlap",
-    "NAME": "--app-issuer --as --build-secret --groups-claim --organization-name --secret --storage-class "
+    "NAME": "--app-issuer --as --build-secret --confirm --groups-claim --organization-name --secret --storage-class "
     "--tls-secret --unset --username",
     "NAME=VALUE": "--env --variable",
-    "ORGANIZATION": "--customer --org --with",
+    "NAMESPACE": "--into",
+    "ORGANIZATION": "--customer --in --org --with",
     "PRICE": "--per-cpu-hour --per-hour --per-memory-hour --per-storage-month",
     "REGISTRY": "--image-mirror --image-registry",
     "SECONDS": "--hook-timeout --timeout",
@@ -36,6 +39,7 @@ VALUE_NAMES = {
     "TEXT": "--comment --fixes --grep --message --reason --search --summary --title",
     "TIME": "--at --since --until",
     "URL": "--agent-proxy --git --log-link --maven-mirror --proxy --pypi-mirror --server",
+    "VERSION": "--after --language-version",
 }
 
 # For options that other command lines have.

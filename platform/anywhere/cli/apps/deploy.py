@@ -42,25 +42,25 @@ def deploy(
     ] = False,
     ssh_key: Annotated[str, typer.Option(help="A file with the private deploy key for an SSH address.")] = "",
     host_key: Annotated[str | None, typer.Option(help="The SSH host's public key, as ssh-ed25519 AAAA….")] = None,
-    subfolder: Annotated[str | None, typer.Option(help="The part of the source to build.")] = None,
+    subfolder: Annotated[str | None, typer.Option(help="The subfolder of the source to build.")] = None,
     builder: Annotated[
         str | None, typer.Option(help="auto, dockerfile, python, node, go, java, ruby or static.")
     ] = None,
-    language_version: Annotated[str | None, typer.Option(help="Such as 3.12 of Python or 22 of Node.js.")] = None,
+    language_version: Annotated[str | None, typer.Option(help="Such as 3.12 for Python or 22 for Node.js.")] = None,
     install: Annotated[str | None, typer.Option(help="The command that installs the dependencies.")] = None,
-    build: Annotated[str | None, typer.Option(help="The command that builds.")] = None,
+    build: Annotated[str | None, typer.Option(help="The build command.")] = None,
     release: Annotated[str | None, typer.Option(help="The command that runs before a new version starts.")] = None,
-    command: Annotated[str | None, typer.Option(help="The command that starts it.")] = None,
+    command: Annotated[str | None, typer.Option(help="The start command.")] = None,
     worker: Annotated[list[str] | None, typer.Option(help="A process of the Procfile to run. Repeatable.")] = None,
     build_secret: Annotated[
         list[str] | None, typer.Option(help="A secret or a binding's variable that the build may read. Repeatable.")
     ] = None,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show how the source would be built.")] = False,
     port: Annotated[int | None, typer.Option(help="The port on which it listens, if it ignores $PORT.")] = None,
-    domain: Annotated[
-        str, typer.Option(help="Its host name; by default, one below the cluster's domain for apps.")
-    ] = "",
-    volume: Annotated[str | None, typer.Option(help="A folder that is kept, such as /app/src/uploads.")] = None,
+    domain: Annotated[str, typer.Option(help="Its host name; by default, one under the cluster's app domain.")] = "",
+    volume: Annotated[
+        str | None, typer.Option(metavar="PATH", help="A folder on a persistent volume, such as /app/src/uploads.")
+    ] = None,
     bind: Binds = None,
     env: Annotated[list[str] | None, typer.Option(help="A variable, as NAME=VALUE. Repeatable.")] = None,
     secrets_file: Annotated[str, typer.Option(help="A .env file of secret variables.")] = "",
@@ -77,7 +77,7 @@ def deploy(
     client = connected()
     service = _existing(client, name, cluster, namespace)
     if sum(map(bool, (folder, git, image))) not in ((0, 1) if service else (1,)):
-        raise CliError("Name one source", f"Run: anywhere deploy {name} FOLDER | --git URL | --image REF", REFUSED)
+        raise CliError("Specify one source", f"Run: anywhere deploy {name} FOLDER | --git URL | --image REF", REFUSED)
     if service:
         package = reference_of(service["package"])
         form = client.form(package, service["desired"]["version"])

@@ -39,7 +39,7 @@ def list_deployments(name: ServiceName, cluster: ClusterOfService = "", namespac
 def log(
     name: ServiceName,
     number: Annotated[int, typer.Argument(help="The deployment; the newest by default.", min=0)] = 0,
-    follow: Annotated[bool, typer.Option("--follow", "-f", help="Go on until the build ends.")] = False,
+    follow: Annotated[bool, typer.Option("--follow", "-f", help="Follow the log until the build ends.")] = False,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
@@ -63,13 +63,13 @@ def log(
 @app.command("rollback")
 def roll_back(
     name: ServiceName,
-    number: Annotated[int, typer.Argument(help="The deployment; by default the last that worked before.")] = 0,
+    number: Annotated[int, typer.Argument(help="The deployment; by default the previous successful one.")] = 0,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
     wait: Wait = False,
     timeout: Timeout = 900,
 ) -> int:
-    """Go back to the image of a deployment and the settings that it last ran with."""
+    """Roll back to the image of a deployment and the settings that it last ran with."""
     client = connected()
     service = client.service(name, cluster, namespace)
     deployments = client.pages(f"services/{service['id']}/deployments/")
@@ -81,15 +81,15 @@ def roll_back(
     chosen = worked.get(number or max((key for key in worked if key < live), default=0))
     if chosen is None:
         detail = f"Choose one that was live. See: anywhere deployments list {name}{output.here()}"
-        raise errors.CliError("There is no such deployment to go back to", detail, errors.REFUSED)
+        raise errors.CliError("There is no such deployment to roll back to", detail, errors.REFUSED)
     return output.follow(client, client.act(service, "rollback", {"revision": chosen["revision"]}), wait, timeout)
 
 
 @app.command("on-push")
 def on_push(
     name: ServiceName,
-    webhook: Annotated[bool | None, typer.Option(help="Let the git host report pushes; prints the secret.")] = None,
-    poll: Annotated[bool | None, typer.Option(help="Ask the git host every minute.")] = None,
+    webhook: Annotated[bool | None, typer.Option(help="Use a webhook of the git host; prints its secret.")] = None,
+    poll: Annotated[bool | None, typer.Option(help="Poll the git host every minute.")] = None,
     renew_secret: Annotated[bool, typer.Option("--renew-secret", help="Replace the webhook's secret.")] = False,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
@@ -129,17 +129,21 @@ def build_settings(
     proxy: Annotated[
         str | None, typer.Option(help="The proxy's URL; - reads one with a login from standard input. Empty: none.")
     ] = None,
-    no_proxy: Annotated[str | None, typer.Option(help="What is reached without the proxy, comma-separated.")] = None,
-    login: Annotated[str, typer.Option(help="USER@HOST: a login for pulling images; needs --password-stdin.")] = "",
+    no_proxy: Annotated[str | None, typer.Option(help="The hosts that bypass the proxy, comma-separated.")] = None,
+    login: Annotated[
+        str, typer.Option(metavar="USER@HOST", help="A login for pulling images; needs --password-stdin.")
+    ] = "",
     logout: Annotated[list[str] | None, typer.Option(help="A host whose login for pulling is removed.")] = None,
 ) -> None:
-    """Show or change how the organization builds, and its authorities, proxy and logins."""
+    """Show or change how the organization builds, and its CA certificates, proxy and registry logins."""
     client = connected()
     user, _, host = login.rpartition("@")
     if login and not (user and password_stdin):
         raise errors.CliError("The login is incomplete", "Give --login USER@HOST --password-stdin.", errors.REFUSED)
     if (proxy == "-" and password_stdin) or (login and username):
-        raise errors.CliError("Standard input holds one secret", "Set each with its own command.", errors.REFUSED)
+        raise errors.CliError(
+            "Standard input can hold only one secret", "Set each with its own command.", errors.REFUSED
+        )
     password = files.read("-", "The password cannot be read") if password_stdin else None
     logins = {host: {"username": user, "password": password}} if login else {}
     texts = [f"{text}={os.environ[text]}" if text in os.environ else text for text in variable or ()]

@@ -23,7 +23,7 @@ UNDER_WAY = ("checking", "waiting", "building", "starting", "canary", "promoting
 def _address(client: Client, name: str, cluster: str, namespace: str, resource: str = "model-versions") -> str:
     service = client.service(name, cluster, namespace)
     if not service["has_model_versions"]:
-        detail = "These commands are for services of the package model-server; upgrade an early one first."
+        detail = "These commands are for services of the package model-server; upgrade an older one first."
         raise errors.CliError(f"{name} is not a model server", detail, errors.REFUSED)
     return f"services/{service['id']}/{resource}/"
 
@@ -32,7 +32,7 @@ def _find(gate: dict[str, Any], number: int) -> dict[str, Any]:
     for version in gate["results"]:
         if version["number"] == number:
             return dict(version)
-    detail = gate["problem"] or "A version arrives within a minute after its training run has ended."
+    detail = gate["problem"] or "A version is listed within a minute after its training run has ended."
     raise errors.CliError(f"Version {number} is not among the recent ones", detail, errors.NOT_FOUND)
 
 
@@ -67,14 +67,14 @@ def _follow(client: Client, address: str, version: dict[str, Any], wait: bool, t
 
 @app.command("list")
 def list_versions(name: ServiceName, cluster: ClusterOfService = "", namespace: Namespace = "") -> None:
-    """Show the versions at the gate of a model server, its traffic, and recent retraining."""
+    """Show the model versions of a model server, their traffic, and recent retraining."""
     client = connected()
     gate = client.get(_address(client, name, cluster, namespace))
     if output.options.json:
         output.document(gate)
         return
-    no_gate = "has no gate: set promotion.model and bindings.mlflow"
-    empty = f"No version of {gate['model']} has arrived yet." if gate["model"] else f"{name} {no_gate}."
+    no_gate = "has no promotion rules: set promotion.model and bindings.mlflow"
+    empty = f"No version of {gate['model']} was found yet." if gate["model"] else f"{name} {no_gate}."
     output.table(("VERSION", "STAGE", "SINCE", "DIGEST", "METRICS", ""), map(_row, gate["results"]), empty)
     shares = [f"Version {share['version']} gets {share['weight']} % of the requests." for share in gate["traffic"]]
     runs = [
@@ -101,7 +101,7 @@ def approve(
     whole = _find(client.get(address), version)["digest"]
     body = {"version": version, "digest": whole if whole.startswith(digest) else digest, "comment": comment}
     approved = _find(client.post(f"{address}approve/", body), version)
-    output.err.print("Your sign-off is recorded.")
+    output.err.print("Your approval is recorded.")
     return _follow(client, address, approved, wait, timeout)
 
 
@@ -124,7 +124,7 @@ def promote(
     wait: WaitForLive = False,
     timeout: Timeout = 3600,
 ) -> int:
-    """End a canary early, return to a version that has been live, or send any other through the gate again."""
+    """End a canary early, roll back to a version that was live, or apply the promotion rules to any other again."""
     client = connected()
     address = _address(client, name, cluster, namespace)
     gate = client.post(f"{address}promote/", {"version": version})

@@ -28,7 +28,7 @@ def list_runs(name: ServiceName, cron: Cron = "", cluster: ClusterOfService = ""
     service = client.service(name, cluster, namespace)
     history = _history(client, f"services/{service['id']}/runs/", cron)
     if not service["has_runs"] and not history["runs"]:
-        raise CliError(f"{name} is not a job", "Its version of its package has no run history.", errors.REFUSED)
+        raise CliError(f"{name} is not a job", "Its package version has no run history.", errors.REFUSED)
     if output.options.json:
         output.document(history)
         return
@@ -48,7 +48,7 @@ def start(
     cron: Cron = "",
     reason: Annotated[str, typer.Option(help="A note for the run history.")] = "",
     wait: Annotated[bool, output.wait_option("Print its log until it ends; fail if it fails.")] = False,
-    timeout: Annotated[int | None, typer.Option(min=1, help="Seconds to wait; the run goes on afterwards.")] = None,
+    timeout: Annotated[int | None, typer.Option(min=1, help="Seconds to wait; the run continues afterwards.")] = None,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> int:
@@ -73,7 +73,9 @@ def logs(
     name: ServiceName,
     number: Number = None,
     cron: Cron = "",
-    follow: Annotated[bool, typer.Option("--follow", "-f", help="Go on until it ends; fail if it fails.")] = False,
+    follow: Annotated[
+        bool, typer.Option("--follow", "-f", help="Follow the log until it ends; fail if it fails.")
+    ] = False,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> int:
@@ -140,7 +142,7 @@ def _follow(client: Client, address: str, seconds: float) -> int:
         if run["finished_at"]:
             break
         if time.monotonic() > until:
-            raise CliError("Stopped waiting", f"Run {run['number']} goes on.", TIMED_OUT)
+            raise CliError("Stopped waiting", f"Run {run['number']} continues.", TIMED_OUT)
         before = run
         time.sleep(POLL_SECONDS)
     if output.options.json:
@@ -153,7 +155,7 @@ def _print_news(run: dict[str, Any], before: dict[str, Any] | None) -> None:
     printed = {tuple(line.values()) for line in before["log"]} if before else set()
     lines = [line for line in run["log"] if tuple(line.values()) not in printed]
     if run["is_log_cut"] and len(lines) == len(run["log"]):
-        output.err.print("Lines are left out here. While the pods exist, `anywhere logs` has them.")
+        output.err.print("Some lines are omitted. While the pods exist, `anywhere logs` has them.")
     output.file("".join(f"{line['pod'].removeprefix(run['name'] + '-')} {line['text']}\n" for line in lines))
     if before is None or _status(before) != _status(run):
         output.err.print(_status(run), soft_wrap=True)

@@ -23,7 +23,7 @@ TAKEN = (*LIBRARIES, "tools", "metrics", "certificate", "yes", "no", "on", "off"
 def new(
     name: Annotated[str, typer.Argument(help="The package's name, and that of the folder to create.")],
 ) -> None:
-    """Write a chart for a small server that installs and can be published as it is. Then make it yours."""
+    """Create a starter chart for a small server, which can be installed and published as it is."""
     if not NAME.fullmatch(name) or name in TAKEN:
         raise errors.bad_package_name(name, TAKEN)
     folder = Path(name)

@@ -32,7 +32,7 @@ BADGES = {"curated": "curated", "verified": "verified publisher", "signed": "sig
 @app.command("search")
 def search(
     text: Annotated[str, typer.Argument(help="What to search for; typos are tolerated.")] = "",
-    category: Annotated[str, typer.Option(help="Only this category.")] = "",
+    category: Annotated[str, typer.Option(help="Filter by category.")] = "",
     badge: Annotated[list[str] | None, typer.Option(help=f"Only with this badge: {', '.join(BADGES)}.")] = None,
 ) -> None:
     """Search the catalogue, or list it. Packages with the same name share a row: `publishers` lists them."""
@@ -47,7 +47,7 @@ def search(
     meant = answer.get("did_you_mean")
     if meant and rows:
         output.err.print(Text(f"Results for {meant}, the closest match to {text}."))
-    output.table(("PACKAGE", "VERSION", "CATEGORY", "PUBLISHERS", "WHAT IT IS"), rows, f"No package matches {text}.")
+    output.table(("PACKAGE", "VERSION", "CATEGORY", "PROVIDERS", "DESCRIPTION"), rows, f"No package matches {text}.")
     if answer["next"]:
         output.err.print("These are the first 200. Search for more words to see others.")
 
@@ -60,7 +60,7 @@ def publishers(name: Annotated[str, typer.Argument(help="A package name, such as
         output.document(found)
         return
     rows = [(_name(p, in_full=True), p["version"], p["provider"]["name"], _badges(p) + p["summary"]) for p in found]
-    output.table(("PACKAGE", "VERSION", "PUBLISHER", "WHAT IT IS"), rows, f"No package is called {name}.")
+    output.table(("PACKAGE", "VERSION", "PROVIDER", "DESCRIPTION"), rows, f"No package is called {name}.")
 
 
 @app.command("downloads")
@@ -99,10 +99,10 @@ def _badges(card: dict) -> str:
 
 @app.command("verify")
 def verify(
-    provider: Annotated[str, typer.Argument(help="The provider's name in addresses.")],
+    provider: Annotated[str, typer.Argument(help="The short name of the provider.")],
     stop: Annotated[bool, typer.Option("--stop", help="Remove the verification.")] = False,
 ) -> None:
-    """Mark a provider as a verified publisher; for administrators of the portal."""
+    """Mark a provider as a verified publisher. For portal administrators."""
     found = connected().save("POST", f"providers/{quote(provider, safe='')}/verification/", {"verified": not stop})
     if output.options.json:
         output.document(found)
@@ -158,7 +158,7 @@ def _show_offer(client: Client, package: str) -> None:
 
 def _show_conformance(result: dict) -> None:
     tested = f"Tested by its provider on the plan {result['plan']} on {result['tested_at'][:10]}"
-    output.out.print(Text(" ".join([f"{tested}: {_promises(result) or 'it promises nothing'}.", *result["caveats"]])))
+    output.out.print(Text(" ".join([f"{tested}: {_promises(result) or 'no guarantee'}.", *result["caveats"]])))
     rows = [
         (one["title"], one["outcome"].replace("_", " "), one["acknowledged"], one["lost"],
          "" if one["pause_seconds"] is None else f"{one['pause_seconds']} s", one["detail"])
@@ -183,9 +183,9 @@ def _tested(card: dict) -> str:
 
 def _listed(package: dict) -> None:
     labels = {
-        "public": "Everybody finds it.",
-        "requested": "Its organization finds it; everybody does once an administrator of the portal approves.",
-        "organization": "Only its organization finds it.",
+        "public": "It is visible to everybody.",
+        "requested": "It is visible to its organization, and to everybody once a portal administrator approves.",
+        "organization": "It is visible only to its organization.",
     }  # fmt: skip
     if output.options.json:
         output.document(package)
@@ -221,7 +221,7 @@ def share(
 
 @app.command("requests")
 def requests() -> None:
-    """List the packages that wait for approval; for administrators of the portal."""
+    """List the packages that wait for approval. For portal administrators."""
     found = connected().pages("catalog/requests/")
     if output.options.json:
         output.document(found)
@@ -232,15 +232,15 @@ def requests() -> None:
 
 @app.command("approve")
 def approve(package: PackageName) -> None:
-    """List a package for everybody; for administrators of the portal."""
+    """List a package for everybody. For portal administrators."""
     _listed(connected().post(f"{package_address(package)}approve/"))
 
 
 @app.command("decline")
 def decline(
-    package: PackageName, message: Annotated[str, typer.Option(help="The reason; its publisher sees it.")] = ""
+    package: PackageName, message: Annotated[str, typer.Option(help="The reason, which its provider sees.")] = ""
 ) -> None:
-    """Decline or revoke the public listing of a package; for administrators of the portal."""
+    """Decline or revoke the public listing of a package. For portal administrators."""
     _listed(connected().post(f"{package_address(package)}decline/", {"message": message}))
 
 

@@ -14,22 +14,22 @@ from anywhere.cli.lib.completion import PackageName
 from anywhere.cli.lib.session import connected
 from anywhere.lib import helm_yaml
 
-WHO = {"publisher": "corrected", "package": "from package.yaml", "rules": "found automatically"}
+WHO = {"publisher": "corrected", "package": "from package.yaml", "rules": "detected automatically"}
 
 
 def correct(
     package: PackageName,
-    version: Annotated[str, typer.Option(help="From this version on; the newest when not given.")] = "",
+    version: Annotated[str, typer.Option(help="From this version on; the newest by default.")] = "",
     file: Annotated[
         str,
-        typer.Option("-f", "--file", help="A YAML file that replaces all corrections; - reads standard input."),
+        typer.Option("-f", "--file", help="A YAML file that replaces all edits; - reads standard input."),
     ] = "",
     title: Annotated[str, typer.Option(help="The name on the card.")] = "",
     summary: Annotated[str, typer.Option(help="What it is, in a sentence.")] = "",
     category: Annotated[str, typer.Option(help="The category.")] = "",
     icon: Annotated[str, typer.Option(help="A file with an SVG.")] = "",
 ) -> None:
-    """Correct what people see of a package; without options, print the corrections as a file for --file."""
+    """Edit the listing of a package. Without options, print the edits as a file for --file."""
     client = connected()
     number = version or client.package(package)["version"]
     address = f"{package_address(package)}versions/{quote(number, safe='')}/corrections/"
@@ -47,12 +47,12 @@ def correct(
     if output.options.json:
         output.document(found)
     else:
-        output.out.print(f"{package} {number} and later versions are shown with these corrections.")
+        output.out.print(f"{package} {number} and later versions are shown with these edits.")
 
 
 def read(name: str) -> dict[str, Any]:
     """Return the corrections in a file; an empty one has none."""
-    return values.load(name, "file with corrections")
+    return values.load(name, "file with listing edits")
 
 
 def _print(package: str, found: dict[str, Any]) -> None:
@@ -61,7 +61,7 @@ def _print(package: str, found: dict[str, Any]) -> None:
         output.document(found)
         return
     connect = found["connect"]
-    lines = [f"{package} {found['version']}" + (f", corrected since {found['since']}" if found["since"] else "")]
+    lines = [f"{package} {found['version']}" + (f", edited since {found['since']}" if found["since"] else "")]
     if address := connect["address"]:
         lines.append(f"address: {address['service']}:{address['port']} ({address['protocol']}), {WHO[address['by']]}")
     for entry in (connect["login"] or {"entries": []})["entries"]:

@@ -16,7 +16,7 @@ from anywhere.cli.lib.management import Json, print_field
 
 OwnProvider = Annotated[str, typer.Option("--provider", help="Your provider, when you have several.")]
 ManagedName = Annotated[str, typer.Argument(help="The service as CUSTOMER/NAME, or its id in the list.")]
-Reason = Annotated[str, typer.Option(help="Why you do this. The customer reads it.")]
+Reason = Annotated[str, typer.Option(help="The reason, which the customer sees.")]
 Previous = Annotated[bool, typer.Option("--previous", help="Logs of each container's previous run.")]
 EVENTS_SHOWN = 15
 
@@ -45,7 +45,7 @@ def managed_address(client: Client, provider: str, reference: str) -> str:
     if not grants:
         raise errors.not_found("managed service", reference, "List them: anywhere providers managed list")
     if len(grants) > 1:
-        raise errors.ambiguous("managed service", grants, "Name it by its id.")
+        raise errors.ambiguous("managed service", grants, "Specify its ID.")
     return f"{address}{grants[0]}/"
 
 
@@ -59,7 +59,7 @@ def print_services(services: Sequence[Json], empty: str) -> None:
     """Print a list of managed services."""
     output.listing(
         services,
-        ("SERVICE", "PACKAGE", "PLAN", "HEALTH", "FOR", "ID", ""),
+        ("SERVICE", "PACKAGE", "PLAN", "HEALTH", "SINCE", "ID", ""),
         lambda service: (
             f"{service['organization']}/{service['name']}",
             f"{service['package']} {service['version']}",
@@ -92,4 +92,4 @@ def print_pods_and_events(status: Json) -> None:
     output.table(("POD", "STATE", "RESTARTS", "REASON", ""), pods, "No pods have been observed.")
     events = [(output.age(row["at"]), row["reason"], row["object"], row["message"]) for row in status["events"]]
     output.out.print()
-    output.table(("AGO", "EVENT", "OF", "WHAT"), events[:EVENTS_SHOWN], "There are no events.")
+    output.table(("AGE", "EVENT", "OBJECT", "MESSAGE"), events[:EVENTS_SHOWN], "There are no events.")

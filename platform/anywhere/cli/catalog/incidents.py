@@ -16,19 +16,19 @@ from anywhere.cli.lib.times import local
 
 app = typer.Typer(no_args_is_help=True)
 IncidentId = Annotated[UUID, typer.Argument(help="The incident's id, as listed.")]
-Message = Annotated[str, typer.Argument(help="What every customer of the incident reads.")]
+Message = Annotated[str, typer.Argument(help="The message, which every affected customer sees.")]
 
 
 @app.command("list")
 def list_incidents(
-    with_past: Annotated[bool, typer.Option("--all", help="Also those that are over.")] = False,
+    with_past: Annotated[bool, typer.Option("--all", help="Include those that have ended.")] = False,
     provider: OwnProvider = "",
 ) -> None:
-    """List the incidents that need you, newest first."""
+    """List the incidents that need attention, newest first."""
     client = connected()
     output.listing(
         client.pages(f"{provider_address(client, provider)}incidents/", open="" if with_past else "true"),
-        ("ID", "STATE", "SEVERITY", "STARTED", "FAILING", "CUSTOMERS", "WHAT"),
+        ("ID", "STATE", "SEVERITY", "STARTED", "FAILING", "CUSTOMERS", "INCIDENT"),
         lambda incident: (
             incident["id"],
             incident["state"],
@@ -60,7 +60,7 @@ def show(incident: IncidentId, provider: OwnProvider = "") -> None:
 
 @app.command("acknowledge")
 def acknowledge(incident: IncidentId, message: Message = "", provider: OwnProvider = "") -> None:
-    """Tell the customers of an incident that you are working on it."""
+    """Acknowledge an incident: its customers see that you are working on it."""
     _write(provider, incident, "acknowledged", message)
 
 

@@ -43,7 +43,7 @@ def offer(
     body = {"availability_targets": dict(_parse_target(text) for text in target if text)} if target else {}
     client = connected()
     offered = client.post(_offer_address(client, package), body)
-    output.result(offered, f"Customers can now install {package} with --managed. They read:\n{terms_text(offered)}")
+    output.result(offered, f"Customers can now install {package} with --managed. They see:\n{terms_text(offered)}")
 
 
 def _parse_target(text: str) -> tuple[str, float]:
@@ -67,15 +67,15 @@ def terms(package: PackageName) -> None:
 
 @app.command("withdraw")
 def withdraw(package: PackageName) -> None:
-    """Stop offering to manage a package's services. Those that you manage stay so."""
+    """Stop offering to manage a package's services. Existing ones stay managed."""
     client = connected()
     client.call("DELETE", _offer_address(client, package))
-    output.result(None, f"You take no further services of {package}. Those that you manage stay so.")
+    output.result(None, f"You no longer offer to manage new services of {package}. Existing ones stay managed.")
 
 
 @app.command("list")
 def list_managed(
-    customer: Annotated[str, typer.Option(help="Only of this organization.")] = "", provider: OwnProvider = ""
+    customer: Annotated[str, typer.Option(help="Filter by organization.")] = "", provider: OwnProvider = ""
 ) -> None:
     """List the services that you manage, worst health first."""
     client = connected()
@@ -85,7 +85,7 @@ def list_managed(
 
 @app.command("show")
 def show(name: ManagedName, provider: OwnProvider = "") -> None:
-    """Show a service's health, limits, pods, events and actions. The customer sees that you have looked."""
+    """Show a service's health, limits, pods, events and actions. The customer sees this access."""
     client = connected()
     service = client.get(managed_address(client, provider, name))
     if output.options.json:
@@ -119,14 +119,14 @@ def _fields(service: Json) -> dict[str, str | None]:
 
 @app.command("logs")
 def logs(name: ManagedName, previous: Previous = False, provider: OwnProvider = "") -> None:
-    """Print a service's last 1000 log lines, with secrets masked. The customer sees that you have looked."""
+    """Print a service's last 1000 log lines, with secrets masked. The customer sees this access."""
     client = connected()
     print_log_page(client, f"{managed_address(client, provider, name)}logs/", previous=previous)
 
 
 @app.command("metrics")
 def metrics(name: ManagedName, panel: Panels = None, range_: Span = Range.HOUR, provider: OwnProvider = "") -> int:
-    """Show a service's current usage, or panels over time. The customer sees that you have looked."""
+    """Show a service's current usage, or panels over time. The customer sees this access."""
     client = connected()
     everything = client.get(f"{managed_address(client, provider, name)}metrics/", range=range_.value)
     refuse_unknown_panels(panel, everything, lambda: everything)

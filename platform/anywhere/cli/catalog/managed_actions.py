@@ -46,7 +46,7 @@ for _action in PLAIN_ACTIONS:
 def update(
     name: ManagedName,
     reason: Reason,
-    version: Annotated[str | None, typer.Option(help="The version; by default the newest that it may have.")] = None,
+    version: Annotated[str | None, typer.Option(help="The version; by default the newest allowed one.")] = None,
     provider: OwnProvider = "",
     wait: Wait = False,
     timeout: Timeout = TIMEOUT,
@@ -77,7 +77,7 @@ def run(
     wait: Wait = False,
     timeout: Timeout = TIMEOUT,
 ) -> int:
-    """Run a procedure of the package that declares no danger."""
+    """Run a procedure that the package does not mark as dangerous."""
     return _act(provider, name, wait, timeout, action="procedure", reason=reason, procedure=procedure)
 
 

@@ -24,13 +24,13 @@ def list_providers() -> None:
         output.document(found)
         return
     rows = [(one["slug"], one["name"], one["organization"]) for one in found]
-    output.table(("PROVIDER", "NAME", "ORGANIZATION"), rows, "There is none yet: anywhere providers create")
+    output.table(("PROVIDER", "NAME", "ORGANIZATION"), rows, "No providers yet. Create one: anywhere providers create")
 
 
 @app.command("create")
 def create(
     provider: Annotated[str, typer.Argument(help="Its short name: packages are called PROVIDER/PACKAGE.")],
-    name: Annotated[str, typer.Option(help="The name that people see; the short one when not given.")] = "",
+    name: Annotated[str, typer.Option(help="The display name; the short name by default.")] = "",
 ) -> None:
     """Create a provider for your organization, of which you have to be an owner."""
     client = connected()
@@ -45,7 +45,7 @@ GITHUB = "https://token.actions.githubusercontent.com"
 
 @app.command("jobs")
 def list_jobs(provider: Provider) -> None:
-    """List the CI jobs that may publish for a provider without a stored secret."""
+    """List the trusted publishers of a provider: CI jobs that publish without a stored secret."""
     found = connected().pages(f"providers/{provider}/jobs/")
     if output.options.json:
         output.document(found)
@@ -56,7 +56,7 @@ def list_jobs(provider: Provider) -> None:
         for one in found
     ]  # fmt: skip
     columns = ("ID", "CI", "REPOSITORY", "WORKFLOW", "ENVIRONMENT", "LAST USED")
-    output.table(columns, rows, "No job may publish yet: anywhere providers trust")
+    output.table(columns, rows, "No trusted publishers yet. Add one: anywhere providers trust")
 
 
 def _system(issuer: str) -> str:
@@ -69,9 +69,9 @@ def trust(
     repository: Annotated[str, typer.Option(help="The id of the repository: gh api repos/OWNER/NAME --jq .id")],
     workflow: Annotated[str, typer.Option(help="The file of the workflow, such as .github/workflows/publish.yml.")],
     environment: Annotated[str, typer.Option(help="The environment in which the job has to run.")] = "",
-    issuer: Annotated[str, typer.Option(help="Who signs the job's token; for GitLab its address.")] = GITHUB,
+    issuer: Annotated[str, typer.Option(help="The OIDC issuer of the job's token; for GitLab, its URL.")] = GITHUB,
 ) -> None:
-    """Allow a CI job to publish for a provider, in your name. It signs in with the token of its run."""
+    """Add a trusted publisher: a CI job that publishes in your name. It signs in with its OIDC token."""
     body = {"issuer": issuer, "repository_id": repository, "workflow": workflow, "environment": environment}
     made = connected().post(f"providers/{provider}/jobs/", body)
     output.result(made, f"{workflow} may publish for {provider}. In it: anywhere publish CHART --provider {provider}")
@@ -79,6 +79,6 @@ def trust(
 
 @app.command("distrust")
 def distrust(provider: Provider, job: Annotated[str, typer.Argument(help="The id, as listed.")]) -> None:
-    """Revoke a CI job's right to publish, with immediate effect."""
+    """Remove a trusted publisher, with immediate effect."""
     connected().call("DELETE", f"providers/{provider}/jobs/{job}/")
     output.result({"id": job}, f"The job may no longer publish for {provider}.")

@@ -22,16 +22,16 @@ PAUSES = (0.3, 0.5, 1.0, 2.0)  # seconds between status polls; the last value re
 def publish(
     chart: Annotated[Path, typer.Argument(help="The chart: its folder, or an archive (.tgz).")],
     provider: Annotated[str, typer.Option(help="The provider to publish it for.")],
-    channel: Annotated[str, typer.Option(help="A channel, such as edge, that points to it from now on.")] = "",
+    channel: Annotated[str, typer.Option(help="A channel, such as edge, to point to this version.")] = "",
     hold: Annotated[
         bool, typer.Option("--draft", "--hold", help="Check it and do not list it: only your organization sees it.")
     ] = False,
     correct: Annotated[
         str,
-        typer.Option(help="A file with corrections: see `anywhere catalog correct`."),
+        typer.Option(help="A file with edits of the listing: see `anywhere catalog correct`."),
     ] = "",
-    notes: Annotated[str, typer.Option(help="A file with release notes; those of the chart when not given.")] = "",
-    timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 300,
+    notes: Annotated[str, typer.Option(help="A file with release notes; those of the chart by default.")] = "",
+    timeout: Annotated[float, typer.Option(help="The maximum time to wait.")] = 300,
 ) -> int:
     """Publish a chart and print the findings by file and line. Exits with code 1 if the chart is refused."""
     body: dict[str, Any] = {"archive": base64.b64encode(charts.archive(chart)).decode(), "hold": hold}

@@ -14,7 +14,9 @@ from anywhere.cli.lib.completion import ClusterOfService, Namespace, PackageName
 from anywhere.cli.lib.session import connected
 
 Version = Annotated[str, typer.Argument(help="The version.")]
-Successor = Annotated[str | None, typer.Option("--use", help="The version or package to use in its place.")]
+Successor = Annotated[
+    str | None, typer.Option("--use", metavar="REPLACEMENT", help="The replacement: a version or a package.")
+]
 
 
 def _describe(package: str, version: str, **changes: str | None) -> None:
@@ -67,8 +69,10 @@ def security_update(
     package: PackageName,
     version: Version,
     fixes: Annotated[str, typer.Option(help="What it fixes; everybody who is affected reads this.")] = "",
-    since: Annotated[str | None, typer.Option(help="The oldest affected version; at first, all older ones.")] = None,
-    clear: Annotated[bool, typer.Option("--clear", help="Remove the mark, which resolves the alerts.")] = False,
+    since: Annotated[str | None, typer.Option(help="The oldest affected version; by default, all older ones.")] = None,
+    clear: Annotated[
+        bool, typer.Option("--clear", help="Remove the security flag, which resolves the alerts.")
+    ] = False,
 ) -> None:
     """Mark a version as a security update. Everybody who runs an affected version gets an alert."""
     if bool(fixes.strip()) == clear:
@@ -93,7 +97,7 @@ def promote(
 def notes(
     package: PackageName,
     after: Annotated[str, typer.Option(help="The version that you have.")] = "",
-    until: Annotated[str, typer.Option(help="The version to upgrade to; the newest when not given.")] = "",
+    until: Annotated[str, typer.Option(help="The version to upgrade to; the newest by default.")] = "",
 ) -> None:
     """Show what changed in the versions of a package."""
     found = connected().get(f"{package_address(package)}release-notes/", after=after, until=until)["results"]
@@ -102,7 +106,7 @@ def notes(
         return
     for version in found:
         output.out.print(Text(f"{version['version']}  {version['published_at'][:10]}", "bold"))
-        output.out.print(Text(f"{version['notes'] or 'Its publisher wrote no release notes.'}\n"), soft_wrap=True)
+        output.out.print(Text(f"{version['notes'] or 'Its provider wrote no release notes.'}\n"), soft_wrap=True)
     if not found:
         output.out.print("There is no newer version.")
 

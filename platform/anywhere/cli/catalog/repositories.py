@@ -17,19 +17,19 @@ User = Annotated[str, typer.Option(help="The user of a private repository.")]
 PasswordStdin = Annotated[
     bool, typer.Option("--password-stdin", help="Read its password or token from standard input.")
 ]
-CaFile = Annotated[str, typer.Option(help="A file with its own certificate authority, in PEM.")]
+CaFile = Annotated[str, typer.Option(help="A file with its CA certificate, in PEM.")]
 KeyFile = Annotated[str, typer.Option(help="A PGP or cosign public key: only charts signed by it are installed.")]
 Mirror = Annotated[str, typer.Option(help="An address that is used instead of the repository's.")]
 Charts = Annotated[
     list[str] | None, typer.Option(help="A chart to import, for a registry that does not list its charts.")
 ]
-Wait = Annotated[bool, output.wait_option("Wait until it is read, and show the result.")]
+Wait = Annotated[bool, output.wait_option("Wait until it is refreshed, and show the result.")]
 AuthHost = Annotated[str, typer.Option(help="Another host that may receive the credentials, to issue tokens.")]
 
 
 @app.command("list")
 def list_repositories() -> None:
-    """List the repositories whose packages your organization finds."""
+    """List the repositories that are available to your organization."""
     client = connected()
     found = client.pages(f"{client.org}repositories/")
     if output.options.json:
@@ -41,12 +41,12 @@ def list_repositories() -> None:
         for r in found
     ]  # fmt: skip
     empty = "There are no repositories. Well-known ones: anywhere repositories suggestions"
-    output.table(("NAME", "ADDRESS", "FOR", "PACKAGES", "STATE", "REFRESHED"), rows, empty)
+    output.table(("NAME", "ADDRESS", "SCOPE", "PACKAGES", "STATE", "REFRESHED"), rows, empty)
 
 
 @app.command("add")
 def add(
-    name: Annotated[str, typer.Argument(help="What to call it; its packages are named NAME/PACKAGE.")],
+    name: Annotated[str, typer.Argument(help="Its name; its packages are named NAME/PACKAGE.")],
     url: Annotated[
         str,
         typer.Argument(
@@ -152,7 +152,7 @@ def suggestions() -> None:
     if output.options.json:
         output.document(found)
         return
-    output.table(("NAME", "ADDRESS", "WHAT IT HAS"), [(s["name"], s["url"], s["summary"]) for s in found], "None.")
+    output.table(("NAME", "ADDRESS", "DESCRIPTION"), [(s["name"], s["url"], s["summary"]) for s in found], "None.")
 
 
 def _read(password_stdin: bool, ca_file: str, key_file: str) -> dict[str, Any]:

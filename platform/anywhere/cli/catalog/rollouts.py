@@ -26,12 +26,12 @@ def start(
     version: Version,
     stages: Annotated[str, typer.Option(help="Percent of the services that have an older version.")] = "5,25,100",
     watch: Annotated[str, typer.Option(help="How long each service and stage is watched, such as 30m or 8h.")] = "30m",
-    failures: Annotated[int, typer.Option(help="This many failures stop it.")] = 3,
+    failures: Annotated[int, typer.Option(help="The number of failures that stops the rollout.")] = 3,
     broken_first: Annotated[
         bool, typer.Option("--broken-first", help="Upgrade failed and degraded services before the others.")
     ] = False,
 ) -> None:
-    """Offer a version to a growing share of the services. It stops automatically when upgrades fail."""
+    """Roll out a version to services in stages. The rollout stops automatically when upgrades fail."""
     length = times.length(watch)
     if length is None:
         raise errors.no_length(watch)
@@ -65,7 +65,7 @@ def _show(rollout: dict[str, Any]) -> None:
         return
     output.out.print(Text(f"{rollout['title']} {rollout['version']}: {state_text(rollout)}"), soft_wrap=True)
     if rollout.get("broken_first"):
-        output.out.print("Broken services go first.")
+        output.out.print("Failed and degraded services are upgraded first.")
     shown = [f"{number} {state}" for state, number in rollout["services"].items() if number]
     output.out.print(f"Of {rollout['total']} services: {', '.join(shown) or 'none reached yet'}.")
     for cause in rollout["causes"]:
@@ -100,7 +100,7 @@ def list_rollouts(provider: Annotated[str, typer.Argument(help="The provider.")]
          one["total"], output.age(one["created_at"]))
         for one in found
     ]  # fmt: skip
-    columns = ("PACKAGE", "VERSION", "STATE", "WORKS", "FAILED", "SERVICES", "AGE")
+    columns = ("PACKAGE", "VERSION", "STATE", "SUCCEEDED", "FAILED", "SERVICES", "AGE")
     output.table(columns, rows, "No version was rolled out yet.")
 
 
@@ -117,13 +117,13 @@ def _post_action(package: str, verb: str) -> None:
 
 @app.command("pause")
 def pause(package: PackageName) -> None:
-    """Stop offering the version until the rollout is continued. Upgrades in progress still finish."""
+    """Stop offering the version until the rollout is resumed. Upgrades in progress still finish."""
     _post_action(package, "pause")
 
 
 @app.command("continue")
 def continue_rollout(package: PackageName) -> None:
-    """Continue a paused rollout, with the same services."""
+    """Resume a paused rollout, with the same services."""
     _post_action(package, "continue")
 
 

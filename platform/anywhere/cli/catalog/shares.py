@@ -19,7 +19,7 @@ def list_shares() -> None:
     client = connected()
     output.listing(
         client.pages(f"{client.org}package-shares/"),
-        ("PACKAGE", "STATE", "PROVIDER", "ORGANIZATION", "WHAT IT IS"),
+        ("PACKAGE", "STATE", "PROVIDER", "ORGANIZATION", "DESCRIPTION"),
         lambda share: (
             share["package"],
             share["state"],

@@ -18,7 +18,7 @@ LEVEL = ("AVAILABILITY", "TARGET", "DOWNTIME", "OUTAGES", "TIME TO RECOVER")
 
 def customers(
     provider: Annotated[str, typer.Argument(help="The short name of the provider.")],
-    search: Annotated[str, typer.Option(help="Only those whose name has this text.")] = "",
+    search: Annotated[str, typer.Option(help="Filter by a part of the name.")] = "",
 ) -> None:
     """List a provider's customers, with the availability of their managed services in the last 30 days."""
     counts = ("organization", "installs", "managed_services", "open_incidents")
@@ -38,7 +38,7 @@ def statement(
 ) -> None:
     """Show a month's costs and availability between a provider and a customer. Both see the same."""
     if not provider and (customer or month or as_csv):
-        raise typer.BadParameter("Name the provider. `anywhere statement` lists them.")
+        raise typer.BadParameter("Specify the provider. `anywhere statement` lists them.")
     client, slug = connected(), quote(provider, safe="")
     if not provider:
         providers = client.pages(f"{client.org}statements/")

@@ -25,7 +25,9 @@ def list_requests(provider: OwnProvider = "") -> None:
     """List the support requests to your provider, newest first."""
     client = connected()
     requests = client.pages(f"{provider_address(client, provider)}support/")
-    output.listing(requests, ("ID", "CUSTOMER", "PACKAGE", "STATE", "AGE", "LAST MESSAGE"), _row, "Nobody has asked.")
+    output.listing(
+        requests, ("ID", "CUSTOMER", "PACKAGE", "STATE", "AGE", "LAST MESSAGE"), _row, "There are no support requests."
+    )
 
 
 def _row(request: Json) -> tuple[str, ...]:
@@ -53,7 +55,7 @@ def show(request: RequestId, provider: OwnProvider = "") -> None:
 
 @app.command("status")
 def status(request: RequestId, provider: OwnProvider = "") -> None:
-    """Show the health, pods and events of a request's service. The customer sees that you have looked."""
+    """Show the health, pods and events of a request's service. The customer sees this access."""
     client = connected()
     service = client.get(_address(client, provider, request))
     if output.options.json:
@@ -65,7 +67,7 @@ def status(request: RequestId, provider: OwnProvider = "") -> None:
 
 @app.command("logs")
 def logs(request: RequestId, previous: Previous = False, provider: OwnProvider = "") -> None:
-    """Print the service's last 1000 log lines, if the request allows it. The customer sees that you have looked."""
+    """Print the service's last 1000 log lines, if the request allows it. The customer sees this access."""
     client = connected()
     print_log_page(client, f"{_address(client, provider, request)}logs/", previous=previous)
 

@@ -28,7 +28,7 @@ app.command("verify")(verification.verify)
 
 @app.command("add")
 def add(
-    name: Annotated[str, typer.Argument(help="What to call it.")],
+    name: Annotated[str, typer.Argument(help="Its name.")],
     kubeconfig: Annotated[
         str, typer.Option(help="A kubeconfig file, or - for standard input; it is used once and not kept.")
     ] = "",
@@ -38,10 +38,10 @@ def add(
         bool, typer.Option("--practice", help="Create a practice cluster instead, if the portal offers them.")
     ] = False,
     allow_insecure_tls: Annotated[
-        bool, typer.Option("--allow-insecure-tls", help="Do not check its certificate.")
+        bool, typer.Option("--allow-insecure-tls", help="Do not verify its TLS certificate.")
     ] = False,
     wait: Annotated[bool, output.wait_option("Wait until it is connected.")] = True,
-    timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 120,
+    timeout: Annotated[float, typer.Option(help="The maximum time to wait.")] = 120,
 ) -> int:
     """Connect a cluster using a kubeconfig."""
     client = connected()
@@ -141,7 +141,7 @@ def _print(cluster: dict[str, Any]) -> None:
         if cluster.get(key):
             output.out.print(Text(f"{title}: {cluster[key]}"), soft_wrap=True)
     if cluster.get("app_domain"):
-        output.out.print(Text(f"Domain of apps: {cluster['app_domain']}"))
+        output.out.print(Text(f"App domain: {cluster['app_domain']}"))
     if cluster.get("log_link"):
         output.out.print(Text(f"Log link: {cluster['log_link']}"), soft_wrap=True)
 
@@ -181,7 +181,7 @@ def set_(
         ),
     ] = None,
     app_domain: Annotated[
-        str | None, typer.Option(help="The domain below which new apps get their URLs. Empty: none.")
+        str | None, typer.Option(help="The domain under which new apps get their URLs. Empty: none.")
     ] = None,
     app_issuer: Annotated[
         str | None, typer.Option(help="The ClusterIssuer of cert-manager for those URLs. Empty: plain HTTP.")
@@ -189,10 +189,10 @@ def set_(
     image_mirror: Annotated[
         str | None, typer.Option(help="The registry from which new services pull their images. Empty: none.")
     ] = None,
-    pypi_mirror: Annotated[str | None, typer.Option(help="The URL that they use in place of PyPI.")] = None,
-    maven_mirror: Annotated[str | None, typer.Option(help="The same for Maven Central.")] = None,
+    pypi_mirror: Annotated[str | None, typer.Option(help="The PyPI mirror for new services.")] = None,
+    maven_mirror: Annotated[str | None, typer.Option(help="The Maven Central mirror for new services.")] = None,
     dns_domain: Annotated[
-        str | None, typer.Option(help="What follows `.svc.` in a Service's name. Empty: as read from the cluster.")
+        str | None, typer.Option(help="The cluster's DNS domain, such as cluster.local. Empty: detect it.")
     ] = None,
 ) -> None:
     """Change the settings of a cluster."""
@@ -201,18 +201,20 @@ def set_(
         "pypi_mirror": pypi_mirror, "maven_mirror": maven_mirror, "dns_domain": dns_domain,
     }  # fmt: skip
     if not (changes := {key: text for key, text in given.items() if text is not None}):
-        raise typer.BadParameter("Give a setting, such as --app-domain, --image-mirror or --log-link.")
+        raise typer.BadParameter("Specify a setting, such as --app-domain, --image-mirror or --log-link.")
     client = connected()
     cluster, lines = client.save("PATCH", f"clusters/{client.cluster(name)['id']}/", changes), []
     if log_link is not None:
-        lines.append(f"The logs of {name} link to {log_link}" if log_link else f"The logs of {name} link nowhere.")
+        lines.append(
+            f"The logs of {name} link to {log_link}" if log_link else f"The logs of {name} have no link to a log store."
+        )
     if changes.keys() & {"app_domain", "app_issuer"}:
         url = f"http{'s' if cluster['app_issuer'] else ''}://NAME.{cluster['app_domain']}"
-        lines.append(f"New apps on {name} get {url if cluster['app_domain'] else 'no URL by themselves'}")
+        lines.append(f"New apps on {name} get {url if cluster['app_domain'] else 'no URL automatically'}")
     if dns_domain is not None:
         lines.append(_dns_domain(cluster))
     if mirrors := [f"{title}: {cluster[key] or 'none'}" for key, title in MIRRORS.items() if key in changes]:
-        lines += [*mirrors, "An existing service follows with: anywhere services change NAME --use-cluster-settings"]
+        lines += [*mirrors, "To update an existing service: anywhere services change NAME --use-cluster-settings"]
     output.result(cluster, "\n".join(lines))
 
 
@@ -233,21 +235,21 @@ class SimulatedFailure(StrEnum):
 def simulate(
     name: ClusterName,
     failure: Annotated[SimulatedFailure, typer.Argument(help="The failure; none stops it.")] = SimulatedFailure.NONE,
-    storage: Annotated[bool, typer.Option("--backup-storage", help="Give it a simulated backup storage.")] = False,
+    storage: Annotated[bool, typer.Option("--backup-storage", help="Add simulated backup storage.")] = False,
 ) -> None:
-    """Simulate a failure or a backup storage on a practice cluster."""
+    """Simulate a failure or backup storage on a practice cluster."""
     client = connected()
     fail = None if failure is SimulatedFailure.NONE else failure.value
     body = {"fail": fail, **({"simulated_storage": True} if storage else {})}
     settings = client.save("PATCH", f"clusters/{client.cluster(name)['id']}/practice/", body)
-    output.result(settings, f"{name} simulates {'a backup storage and ' * storage}{fail or 'no failure'}.")
+    output.result(settings, f"{name} simulates {'backup storage and ' * storage}{fail or 'no failure'}.")
 
 
 @app.command("refresh")
 def refresh(
     name: ClusterName,
-    wait: Annotated[bool, output.wait_option("Wait until it is read.")] = True,
-    timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 120,
+    wait: Annotated[bool, output.wait_option("Wait until it is refreshed.")] = True,
+    timeout: Annotated[float, typer.Option(help="The maximum time to wait.")] = 120,
 ) -> int:
     """Refresh a cluster's inventory: nodes, storage classes, free capacity. It is read every five minutes, too."""
     client = connected()
@@ -262,7 +264,7 @@ def remove(
         bool, typer.Option("--forget", help="Even if services run there; they keep running, unmanaged.")
     ] = False,
     wait: Annotated[bool, output.wait_option("Wait until it is removed.")] = True,
-    timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 120,
+    timeout: Annotated[float, typer.Option(help="The maximum time to wait.")] = 120,
 ) -> int:
     """Remove a cluster from the portal; nothing on it is uninstalled."""
     client = connected()

@@ -19,7 +19,7 @@ Cluster = Annotated[str, typer.Option("--cluster", help="The cluster.", autocomp
 def list_releases(
     cluster: Cluster,
     other_portals: Annotated[
-        bool, typer.Option("--other-portals", help="Also those that another portal manages.")
+        bool, typer.Option("--other-portals", help="Include those that another portal manages.")
     ] = False,
 ) -> None:
     """List the Helm releases that no portal manages."""
@@ -36,7 +36,7 @@ def list_releases(
         for one in found
     ]  # fmt: skip
     columns = ("NAME", "NAMESPACE", "CHART", "STATUS", "HEALTH", "CHANGED", "NOTE")
-    output.table(columns, rows, "Helm has installed nothing else on this cluster.")
+    output.table(columns, rows, "This cluster has no other Helm releases.")
 
 
 @app.command("adopt")
@@ -45,7 +45,7 @@ def adopt(
     cluster: Cluster,
     namespace: Annotated[str, typer.Option(help="Its namespace.")] = "default",
     take_over: Annotated[
-        bool, typer.Option("--take-over", help="Take it from another portal, with its recovered backups.")
+        bool, typer.Option("--take-over", help="Adopt it from another portal, with its recovered backups.")
     ] = False,
     wait: WaitForEnd = False,
     timeout: Timeout = 300,

@@ -19,12 +19,14 @@ PLACE = re.compile(r"(?P<namespace>[^/:]+)/(?P<service>[^/:]+):(?P<port>[0-9]{1,
 def monitoring(
     name: ClusterName,
     install: Annotated[bool, typer.Option("--install", help="Install Prometheus in the namespace monitoring.")] = False,
-    use: Annotated[str | None, typer.Option(help="Use an existing Prometheus: NAMESPACE/SERVICE:PORT.")] = None,
+    use: Annotated[
+        str | None, typer.Option(metavar="NAMESPACE/SERVICE:PORT", help="Use an existing Prometheus.")
+    ] = None,
     forget: Annotated[
         bool, typer.Option("--forget", help="Stop using the Prometheus set with --use. Nothing is uninstalled.")
     ] = False,
     wait: Annotated[bool, output.wait_option("Wait until it is installed.")] = True,
-    timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 600,
+    timeout: Annotated[float, typer.Option(help="The maximum time to wait.")] = 600,
 ) -> int:
     """Show the monitoring of a cluster, install it, or use an existing Prometheus."""
     if install + (use is not None) + forget > 1:

@@ -14,16 +14,16 @@ from anywhere.lib import quantities
 
 app = typer.Typer(no_args_is_help=True)
 Share = Annotated[str, typer.Argument(help="The share: NAMESPACE, CLUSTER/NAMESPACE or its id.")]
-Cpu = Annotated[str | None, typer.Option(help="The sum of CPU requests; at first 2.")]
-Memory = Annotated[str | None, typer.Option(help="The sum of memory limits; at first 4Gi.")]
-Storage = Annotated[str | None, typer.Option(help="The sum of volume sizes; at first 20Gi.")]
-Scratch = Annotated[str | None, typer.Option(help="What a container may write to its node's disk; at first 5Gi.")]
-Gpu = Annotated[int | None, typer.Option(help="The number of NVIDIA GPUs; at first 0.")]
-Count = Annotated[int | None, typer.Option(help="The number of services; at first 5.")]
-Packages = Annotated[str | None, typer.Option(help="The allowed packages, with commas; empty allows all.")]
-Security = Annotated[str | None, typer.Option(help="restricted (at first) or baseline.")]
+Cpu = Annotated[str | None, typer.Option(help="The sum of CPU requests; initially 2.")]
+Memory = Annotated[str | None, typer.Option(help="The sum of memory limits; initially 4Gi.")]
+Storage = Annotated[str | None, typer.Option(help="The sum of volume sizes; initially 20Gi.")]
+Scratch = Annotated[str | None, typer.Option(help="The ephemeral storage of each container; initially 5Gi.")]
+Gpu = Annotated[int | None, typer.Option(help="The number of NVIDIA GPUs; initially 0.")]
+Count = Annotated[int | None, typer.Option(help="The number of services; initially 5.")]
+Packages = Annotated[str | None, typer.Option(help="The allowed packages, comma-separated; empty allows all.")]
+Security = Annotated[str | None, typer.Option(help="restricted (initially) or baseline.")]
 Domain = Annotated[str | None, typer.Option(help="The domain of its ingresses; empty allows none.")]
-Networks = Annotated[str | None, typer.Option(help="The private networks that its pods may reach, with commas.")]
+Networks = Annotated[str | None, typer.Option(help="The private networks that its pods may reach, comma-separated.")]
 Wait = Annotated[bool, output.wait_option("Wait until it is done.")]
 
 
@@ -47,7 +47,9 @@ def _address(client: Client, name: str) -> str:
     if not shares:
         raise errors.not_found("share", name, "See: anywhere shares list")
     if len(shares) > 1:
-        raise errors.ambiguous("share", [f"{_name(row)} of {row['host']} ({row['id']})" for row in shares], "Give one.")
+        raise errors.ambiguous(
+            "share", [f"{_name(row)} of {row['host']} ({row['id']})" for row in shares], "Specify one."
+        )
     return f"{client.org}shares/{shares[0]['id']}/"
 
 
@@ -76,7 +78,7 @@ def show(share: Share) -> None:
     client = connected()
     row = client.get(_address(client, share))
     facts = dict(zip(COLUMNS, _row(row), strict=True)) | {
-        "SCRATCH": f"{row['quota']['scratch']} for each container",
+        "EPHEMERAL STORAGE": f"{row['quota']['scratch']} for each container",
         "PACKAGES": ", ".join(row["packages"]) or "all", "POD SECURITY": row["pod_security"],
         "DOMAIN": row["domain"] or "none", "NETWORKS": ", ".join(row["networks"]) or "only public ones",
     }  # fmt: skip

@@ -23,41 +23,44 @@ def verify(
     name: ClusterName,
     package: Annotated[
         list[str] | None,
-        typer.Option(help="A package to verify; can be repeated. By default postgresql, valkey and webapp."),
+        typer.Option(help="A package to verify. Repeatable. By default postgresql, valkey and webapp."),
     ] = None,
-    storage_class: Annotated[str, typer.Option(help="A storage class in place of the cluster's default.")] = "",
-    image_registry: Annotated[str, typer.Option(help="In place of the cluster's image mirror.")] = "",
-    pypi_mirror: Annotated[str, typer.Option(help="In place of the cluster's PyPI mirror.")] = "",
-    maven_mirror: Annotated[str, typer.Option(help="The same for Maven Central.")] = "",
+    storage_class: Annotated[str, typer.Option(help="A storage class instead of the cluster's default.")] = "",
+    image_registry: Annotated[str, typer.Option(help="An image mirror instead of the cluster's.")] = "",
+    pypi_mirror: Annotated[str, typer.Option(help="A PyPI mirror instead of the cluster's.")] = "",
+    maven_mirror: Annotated[str, typer.Option(help="A Maven mirror instead of the cluster's.")] = "",
     version: Annotated[str, typer.Option(help="The version of the one package; by default its newest.")] = "",
     conformance: Annotated[
-        bool, typer.Option("--conformance", help="Run the conformance suite on each package's replicated plan.")
+        bool, typer.Option("--conformance", help="Run the conformance tests on each package's replicated plan.")
     ] = False,
     soak: Annotated[
         int | None,
-        typer.Option(metavar="STEPS", help="With --conformance: up to 100 random transitions in place of its checks."),
+        typer.Option(metavar="STEPS", help="With --conformance: a soak test of up to 100 random changes instead."),
     ] = None,
-    seed: Annotated[int | None, typer.Option(help="Repeat the steps of the soak that had this seed.")] = None,
+    seed: Annotated[int | None, typer.Option(help="Repeat the steps of the soak test with this seed.")] = None,
     lose_node: Annotated[
-        bool, typer.Option("--lose-node", help="In the suite, wait for you to turn a node off and on again.")
+        bool, typer.Option("--lose-node", help="In the conformance tests, wait for you to turn a node off and on.")
     ] = False,
     node_command: Annotated[
         str,
         typer.Option(
-            help="As --lose-node, by a command that gets `off NODE` or `on NODE`; in a soak also `drain` or `uncordon`."
+            help="As --lose-node, by a command that gets `off NODE` or `on NODE`; "
+            "in a soak test also `drain` or `uncordon`."
         ),
     ] = "",
     publish: Annotated[
-        bool, typer.Option("--publish", help="Publish the suite's result with the version, as its provider.")
+        bool, typer.Option("--publish", help="Publish the test results with the version, as its provider.")
     ] = False,
     save: Annotated[
         Path | None, typer.Option(help=f"The folder of a bundled chart, in which to write the result as {RESULT}.")
     ] = None,
     last: Annotated[bool, typer.Option("--last", help="Only print the latest report of each package.")] = False,
     wait: Annotated[bool, output.wait_option("Wait, and print the report.")] = True,
-    timeout: Annotated[float, typer.Option(help="Seconds to wait at most; a soak gets 600 more for each step.")] = 3600,
+    timeout: Annotated[
+        float, typer.Option(help="The maximum time to wait; a soak test gets 600 s more for each step.")
+    ] = 3600,
 ) -> int:
-    """Prove that packages work on a cluster: install, probe, back up, restore and remove each of them."""
+    """Verify that packages work on a cluster: install, probe, back up, restore and remove each of them."""
     client = connected()
     cluster = client.cluster(name)
     if last:
@@ -68,7 +71,7 @@ def verify(
     if node_command and not wait:
         raise typer.BadParameter("It cannot be used with --no-wait.", param_hint="--node-command")
     if save and soak is not None:
-        raise errors.result_not_saved("A soak has no result for the catalogue.")
+        raise errors.result_not_saved("A soak test has no result for the catalogue.")
     if save and not (conformance and wait and len(package or ()) == 1):
         raise errors.result_not_saved("--save needs --conformance and one --package, and has to wait.")
     if save and not (save / "Chart.yaml").is_file():

@@ -47,7 +47,7 @@ def connect(
     user: Annotated[str, typer.Option(help="Sign in as this user of the service, not the main one.")] = "",
     database: Annotated[str, typer.Option(help="Sign in to this database, as its first user by default.")] = "",
     authority: Annotated[
-        bool, typer.Option("--authority", help="Print only the certificate that verifies the server.")
+        bool, typer.Option("--authority", help="Print only the CA certificate of the server.")
     ] = False,
     forward: Annotated[
         str,
@@ -157,7 +157,7 @@ class _Forwarding:
         if not targets:
             raise errors.nothing_to_forward(self.service["name"], endpoint, {one["endpoint"] for one in ports})
         if self.offer["is_practice"]:
-            output.err.print("It is on a practice cluster: nothing real answers there.")
+            output.err.print("It is on a practice cluster, so no real server responds.")
         listeners = listen(targets, self.port)
         forwarder = Forwarder(self.client, self.service["id"], listeners)
         try:

@@ -16,12 +16,12 @@ from anywhere.cli.services.services import Cluster
 
 def open_page(
     name: ServiceName,
-    page: Annotated[str, typer.Argument(help="The page, when the service has several.")] = "",
+    page: Annotated[str, typer.Argument(help="The web UI, if the service has several.")] = "",
     cluster: Cluster = "",
     namespace: Namespace = "",
-    browser: Annotated[bool, typer.Option(help="Open it, where there is a browser.")] = True,
+    browser: Annotated[bool, typer.Option(help="Open it in a browser, if there is one.")] = True,
 ) -> None:
-    """Open a service's web page once it responds, and print its URL."""
+    """Open the web UI of a service once it responds, and print its URL."""
     client = connected()
     service = client.service(name, cluster, namespace)
     found = client.get(f"services/{service['id']}/pages/")["results"]

@@ -15,14 +15,14 @@ from anywhere.cli.lib.waiting import Timeout, Wait
 def clear_text_warning(name: str, access: dict[str, Any]) -> str:
     """Return the warning for a service that admits clients from outside without TLS."""
     fix = f"anywhere services public {name} --allow ADDRESS" if access["is_offered"] else "turn TLS on in its values."
-    return f"Warning: It is public and admits clients without TLS. Fix that: {fix}"
+    return f"Warning: It is public and accepts clients without TLS. Fix that: {fix}"
 
 
 def public(
     name: ServiceName,
     allow: Annotated[
         list[str] | None,
-        typer.Option(metavar="ADDRESS", help="An IP address or range. These replace the present ones."),
+        typer.Option(metavar="ADDRESS", help="An IP address or range. These replace the current ones."),
     ] = None,
     off: Annotated[bool, typer.Option("--off", help="Make it private.")] = False,
     cluster: ClusterOfService = "",
@@ -49,7 +49,7 @@ def _sentences(name: str, found: dict[str, Any]) -> str:
         return f"{name} is private. {found['refusal']}".strip()
     lines = [f"{name} is public for {', '.join(found['allowed']) or 'everybody'}."]
     if found["uri"]:
-        lines += [found["uri"], f"Its authority: anywhere connect {name}{output.here()} --authority >ca.crt"]
+        lines += [found["uri"], f"Its CA certificate: anywhere connect {name}{output.here()} --authority >ca.crt"]
     if found["is_clear_text"]:
         lines.append(clear_text_warning(name, found))
     elif found["allowed"] and not found["uri"]:

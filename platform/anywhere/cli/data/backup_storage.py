@@ -31,10 +31,10 @@ def set_storage(
     bucket: Annotated[str, typer.Option(help="The bucket's name.")] = "",
     region: Annotated[str, typer.Option(help="The bucket's region, if the store needs it.")] = "",
     access_key_id: Annotated[str, typer.Option(help="Its secret key is read from standard input.")] = "",
-    role: Annotated[str, typer.Option(help="In place of keys: the ARN of an AWS role that the pods assume.")] = "",
+    role: Annotated[str, typer.Option(help="Instead of keys: the ARN of an AWS role that the pods assume.")] = "",
     moved: Annotated[bool, typer.Option("--moved", help="The existing backups were copied to this bucket.")] = False,
-    cluster: Annotated[str, typer.Option(help="The cluster to try it from; by default one that answers.")] = "",
-    skip_check: Annotated[bool, typer.Option("--skip-check", help="Set it without trying it.")] = False,
+    cluster: Annotated[str, typer.Option(help="The cluster to test it from; by default a reachable one.")] = "",
+    skip_check: Annotated[bool, typer.Option("--skip-check", help="Set it without testing it.")] = False,
     recovery_key_stdin: Annotated[
         bool,
         typer.Option(
@@ -43,7 +43,7 @@ def set_storage(
         ),
     ] = False,
 ) -> None:
-    """Try an S3 bucket and set it. Services with volumes that are installed from now on are backed up to it."""
+    """Test an S3 bucket and set it. Services with volumes that are installed from now on are backed up to it."""
     client = connected()
     wanted = {"secret_access_key": access_key_id, "recovery_key": recovery_key_stdin}
     body = {
@@ -87,14 +87,14 @@ def _show_recovered(result: Any) -> None:
     advice = (
         f"Recovered the backups of: {', '.join(result['recovered']) or 'no service'}. "
         "Restore one with `anywhere backups restore NAME --as NAME`, "
-        "or take back one that still runs with `anywhere releases adopt NAME --take-over`."
+        "or adopt one that still runs with `anywhere releases adopt NAME --take-over`."
     )
     return output.out.print(Text("\n".join([*result["left"], advice])), soft_wrap=True)
 
 
 @app.command()
 def recovery_key() -> None:
-    """Print the key that opens the backups when the portal is lost."""
+    """Print the recovery key, which decrypts the backups if the portal is lost."""
     client = connected()
     revealed = client.post(f"{client.org}backup-storage/recovery-key/")
     output.result(revealed, revealed["recovery_key"])

@@ -20,9 +20,11 @@ from anywhere.lib import helm_yaml
 
 app = typer.Typer(no_args_is_help=True)
 HOURS = 4 * 3600
-SIMULATED = "On a practice cluster no data is copied, and sizes and counts are made up."
+SIMULATED = "On a practice cluster no data is copied, and sizes and counts are simulated."
 MOMENT = "%Y-%m-%dT%H:%M:%S"
-CONTINUOUS = "Any moment from {} (the last check) can be restored: `anywhere backups restore NAME --as NEW --at TIME`."
+CONTINUOUS = (
+    "Any point in time from {} (the last check) can be restored: `anywhere backups restore NAME --as NEW --at TIME`."
+)
 STATES = {
     "off": "Scheduled backups are off.",
     "no_storage": "There is no backup storage: `anywhere backups storage set`.",
@@ -38,7 +40,7 @@ def _service(client: Client, name: str, cluster: str, namespace: str) -> Any:
     if len(latest) > 1:
         found = list(latest.values())
         places = [f"{place} {row['id']}" for place, row in zip(client.places_of(found), found, strict=True)]
-        raise errors.ambiguous("service", sorted(places), "Choose with --environment, or name it by its id.")
+        raise errors.ambiguous("service", sorted(places), "Choose with --environment, or specify its ID.")
     return client.only("service", name, list(latest.values()))
 
 
@@ -65,13 +67,11 @@ def _summary(row: Any) -> tuple[str, ...]:
 
 @app.command("list")
 def list_backups(
-    name: Annotated[
-        str, typer.Argument(help="A service; all when not given.", autocompletion=completion.services)
-    ] = "",
+    name: Annotated[str, typer.Argument(help="A service; all by default.", autocompletion=completion.services)] = "",
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
-    """List the backups of a service, or their state for all, also uninstalled ones, with the results of the drills."""
+    """List the backups of a service, or the backup status of all, also uninstalled ones, with test restores."""
     client = connected()
     if not name:
         cluster, namespace = client.place(cluster, namespace)
@@ -81,7 +81,7 @@ def list_backups(
             if cluster in ("", row["service"]["cluster"]["name"], row["service"]["cluster"]["id"])
             and namespace in ("", row["service"]["namespace"])
         ]
-        columns = ("NAME", "CLUSTER", "BACKUPS", "LAST", "DRILL", "NOTE")
+        columns = ("NAME", "CLUSTER", "BACKUPS", "LAST", "TEST RESTORE", "NOTE")
         return output.listing(found, columns, _summary, "No service has volumes or backups.")
     service = _service(client, name, cluster, namespace)
     is_own = _own_restore(client, service) is not None
@@ -102,7 +102,7 @@ def list_backups(
             (times.local(b["taken_at"], MOMENT), b["volume"], f"{b['bytes'] / 2**20:.1f} MiB", _drill(b))
             for b in listed["results"]
         ]
-        output.table(("TAKEN", "VOLUME", "SIZE", "DRILL"), rows, f"{service['name']} has no backups.")
+        output.table(("TAKEN", "VOLUME", "SIZE", "TEST RESTORE"), rows, f"{service['name']} has no backups.")
         for backup in listed["results"]:
             for warning in backup.get("warnings", ()):
                 output.err.print(Text(f"Warning: {times.local(backup['taken_at'], MOMENT)}: {warning}", "yellow"))
@@ -130,7 +130,7 @@ def create(
 @app.command()
 def schedule(
     name: ServiceName,
-    cron: Annotated[str, typer.Option(help="Five fields, in UTC. By default it stays, or is nightly.")] = "",
+    cron: Annotated[str, typer.Option(help="A cron schedule in UTC. By default unchanged, or nightly.")] = "",
     off: Annotated[bool, typer.Option("--off", help="Take no more backups. The existing ones stay.")] = False,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
@@ -149,13 +149,13 @@ def schedule(
 def hooks(
     name: ServiceName,
     export: Annotated[str, typer.Option(help="A shell command that writes the data of $HOST to its output.")] = "",
-    load: Annotated[str, typer.Option("--import", help="One that loads its input into $HOST.")] = "",
+    load: Annotated[str, typer.Option("--import", help="A shell command that loads its input into $HOST.")] = "",
     container: Annotated[str, typer.Option(help="The export replaces only its volumes. By default, all.")] = "",
-    off: Annotated[bool, typer.Option("--off", help="Copy files again.")] = False,
+    off: Annotated[bool, typer.Option("--off", help="Remove the hooks, and back up files again.")] = False,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
-    """Back up what a command such as pg_dump writes, in place of files. Without options, show the commands."""
+    """Back up the output of a command such as pg_dump, instead of files. Without options, show the commands."""
     client = connected()
     address = f"services/{client.service(name, cluster, namespace)['id']}/volume-backups/hooks/"
     given = {"export_command": export, "import_command": load, "container": container}
@@ -179,10 +179,10 @@ def drill(
     wait: Wait = False,
     timeout: Timeout = HOURS,
 ) -> int:
-    """Verify the newest backup now: restore it into a scratch service, count what it holds, and delete that."""
+    """Run a test restore: restore the newest backup into a temporary service, count its data, and delete it."""
     client = connected()
     operation = client.post(f"services/{client.service(name, cluster, namespace)['id']}/volume-backups/drill/")
-    return output.follow(client, operation, wait, timeout, "The backup has passed its drill.")
+    return output.follow(client, operation, wait, timeout, "The test restore succeeded.")
 
 
 @app.command()
@@ -194,7 +194,7 @@ def download(
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
-    """Save a service's present data in its engine's own format: a pg_dump archive, MariaDB's SQL, or Valkey's RDB."""
+    """Download a service's current data in its native format: a pg_dump archive, MariaDB's SQL, or Valkey's RDB."""
     client = connected()
     if file == "-" and sys.stdout.isatty():
         raise errors.CliError("The data is binary", "Redirect it into a file or a pipe.", errors.USAGE)
@@ -215,11 +215,18 @@ def download(
 def restore(
     name: str,
     new: Annotated[str, typer.Option("--as", help="The name of the new service.")],
-    at: Annotated[str, typer.Option(help="The newest backup up to this time; for PostgreSQL, this moment.")] = "",
+    at: Annotated[
+        str, typer.Option(help="The newest backup up to this time; for PostgreSQL, this point in time.")
+    ] = "",
     cluster: Annotated[str, typer.Option(help="The new service's cluster; by default the same.")] = "",
     namespace: Annotated[str, typer.Option(help="The new service's namespace; by default the same.")] = "",
     origin: Annotated[
-        str, typer.Option("--from", help="The environment of the backup, if the new service goes to another one.")
+        str,
+        typer.Option(
+            "--from",
+            metavar="ENVIRONMENT",
+            help="The environment of the backup, if the new service goes to another one.",
+        ),
     ] = "",
     value_files: Files = None,
     sets: Sets = None,
@@ -227,7 +234,7 @@ def restore(
     wait: Wait = False,
     timeout: Timeout = HOURS,
 ) -> int:
-    """Install a new service with the data of a backup. The old one is not changed, and may be gone."""
+    """Restore a backup as a new service. The original is not changed, and need not exist any more."""
     client = connected()
     moment = times.moment(at).isoformat() if at else ""
     within = ("", "")
@@ -241,7 +248,7 @@ def restore(
     former = [row for row in former if client.get(f"services/{row['id']}/volume-backups/")["results"]]
     if len(namesakes := {row["id"]: row for row in (source, *former)}) > 1:
         choices = [f"{id_} (installed {times.local(row['created_at'])})" for id_, row in namesakes.items()]
-        raise errors.ambiguous("service", choices, "Name it by its id.")
+        raise errors.ambiguous("service", choices, "Specify its ID.")
     target = client.cluster(cluster) if cluster else source["cluster"]
     body = {"name": new, "namespace": namespace or source["namespace"], "cluster": target["id"]}
     given, own = ValueOptions(value_files, sets).read() or {}, _own_restore(client, source)
@@ -276,7 +283,9 @@ def _at_moment(own: Any, moment: str) -> Any:
     """Return the values of a restore from the package's own archive."""
     if moment:
         if not own["time"]:
-            raise errors.CliError("No point in time", "This package restores only its latest state.", errors.USAGE)
+            raise errors.CliError(
+                "No point-in-time recovery", "This package restores only its latest state.", errors.USAGE
+            )
         *parents, last = own["time"].split(".")
         place = own["values"]
         for key in parents:

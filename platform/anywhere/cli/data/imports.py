@@ -22,7 +22,7 @@ from anywhere.lib import quantities
 
 DAY, PART_BYTES = 25 * 3600, 8 * 10**6
 STYLES = {"error": "red", "warning": "yellow", "note": ""}
-Yes = Annotated[bool, typer.Option("--yes", help="Do not ask for a confirmation.")]
+Yes = Annotated[bool, typer.Option("--yes", help="Do not ask for confirmation.")]
 Waits = Annotated[bool, output.wait_option("Wait until it is done, and show the progress.")]
 
 
@@ -51,10 +51,10 @@ def start(
     check: Annotated[bool, typer.Option("--check", help="Only check the source.")] = False,
     exclude_schema: Annotated[
         list[str] | None,
-        typer.Option(metavar="NAME", help="A schema to leave out; may be repeated. '' forgets earlier ones."),
+        typer.Option(metavar="NAME", help="A schema to leave out. Repeatable. '' forgets earlier ones."),
     ] = None,
-    package: Annotated[str, typer.Option(help="Of a new service; by default the one for the source.")] = "",
-    plan: Annotated[str, typer.Option(help="Of a new service; by default the recommended one.")] = "",
+    package: Annotated[str, typer.Option(help="The package of a new service; by default the one for the source.")] = "",
+    plan: Annotated[str, typer.Option(help="The plan of a new service; by default the recommended one.")] = "",
     namespace: Namespace = "",
     yes: Yes = False,
     wait: Waits = True,
@@ -101,7 +101,7 @@ def _package_for(client: Client, uri: str) -> str:
         if scheme in one["schemes"] if uri else one["takes_files"]:
             return str(one["package"])
     known = ", ".join(f"{scheme}://" for one in found for scheme in one["schemes"])
-    raise errors.unreadable("No package imports this", "", f"Give a URI that begins with {known}, or --package.")
+    raise errors.unreadable("No package imports this", "", f"Specify a URI that begins with {known}, or --package.")
 
 
 def _send(client: Client, address: str, file: Path, options: dict[str, list[str]], timeout: float) -> Any:
@@ -150,15 +150,15 @@ def _state(name: str, latest: dict[str, Any]) -> str:
     if stage == "copied" and latest["follows"]:
         behind, age = latest["lag_bytes"], output.age(latest["measured_at"])
         lag = "" if behind is None else f", and was {quantities.size(behind)} behind {age} ago"
-        return f"{name} does not follow {source}. {latest['problem']}" if latest["problem"] else (
-            f"{name} follows {source}{lag}. {finish}"
+        return f"{name} is not replicating from {source}. {latest['problem']}" if latest["problem"] else (
+            f"{name} is replicating from {source}{lag}. {finish}"
         )  # fmt: skip
     return {
         "new": f"The check of {source} has not passed.",
         "checked": f"{source} is not copied yet. Writes would pause for about {pause}. "
         f"Start: anywhere import {name}{output.here()}",
         "copying": f"The import was not cleaned up. Run: anywhere import cancel {name}{output.here()}",
-        "copied": f"{name} has a trial copy of {source}, which the finish replaces. {finish}",
+        "copied": f"{name} has a trial copy of {source}, which the cut-over replaces. {finish}",
         "finished": f"{name} was imported from {source}. Connect: anywhere connect {name}{output.here()}",
         "cancelled": f"The import from {source} was cancelled.",
     }[stage]
@@ -183,7 +183,7 @@ def finish(
     wait: Waits = True,
     timeout: Timeout = DAY,
 ) -> int:
-    """Stop the source's writes, copy the rest, and compare."""
+    """Cut over: stop the source's writes, copy the remaining data, and compare."""
     client = connected()
     service = client.service(name, cluster, namespace)
     if not yes:
@@ -201,7 +201,7 @@ def cancel(
     wait: Waits = True,
     timeout: Timeout = 900,
 ) -> int:
-    """End an import, and remove what it has put at the source. A copy that is complete stays."""
+    """End an import, and remove what it created on the source. A copy that is complete stays."""
     client = connected()
     service = client.service(name, cluster, namespace)
     operation = client.post(f"services/{service['id']}/import/cancel/", {"source_is_gone": source_is_gone})

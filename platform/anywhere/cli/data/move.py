@@ -15,7 +15,7 @@ from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout, WaitForEnd
 from anywhere.lib import quantities
 
-METHODS = {"standby": "a standby takes over", "volumes": "its volumes are copied", "install": "it has no data to copy"}
+METHODS = {"standby": "a standby is promoted", "volumes": "its volumes are copied", "install": "it has no data to copy"}
 
 
 def move(
@@ -23,17 +23,20 @@ def move(
     cluster: Annotated[str, typer.Option(help="The cluster to move to.", autocompletion=completion.clusters)],
     source: Annotated[
         str,
-        typer.Option("--from", help="Its cluster, when several have this name.", autocompletion=completion.clusters),
+        typer.Option(
+            "--from",
+            metavar="CLUSTER",
+            help="Its cluster, when several have this name.",
+            autocompletion=completion.clusters,
+        ),
     ] = "",
     namespace: Namespace = "",
-    dry_run: Annotated[
-        bool, typer.Option("--dry-run", help="Only show what would move, and the interruption.")
-    ] = False,
-    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")] = False,
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what would move, and the downtime.")] = False,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask for confirmation.")] = False,
     wait: WaitForEnd = False,
     timeout: Timeout = 3600,
 ) -> int:
-    """Move a service to another cluster, with its data and the services that bindings tie to it."""
+    """Move a service to another cluster, with its data and the services that are bound with it."""
     client = connected()
     service = client.service(name, source, namespace, cluster_option="--from")
     plan = client.post(f"services/{service['id']}/move/plan/", {"cluster": cluster})
@@ -62,4 +65,4 @@ def _lines(plan: dict[str, Any], cluster: str) -> list[str]:
     length = f"{seconds} seconds" if seconds < 120 else f"{ceil(seconds / 60)} minutes"
     is_guess = any(one["moved_by"] == "volumes" and not one["is_measured"] for one in plan["services"])
     if_full = " if the volumes are full" if is_guess else ""
-    return [*lines, f"Expected interruption: about {length}{if_full}."]
+    return [*lines, f"Expected downtime: about {length}{if_full}."]

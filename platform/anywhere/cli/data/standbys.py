@@ -14,7 +14,7 @@ from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout, Wait, WaitForEnd
 
 app = typer.Typer(no_args_is_help=True)
-Yes = Annotated[bool, typer.Option("--yes", help="Do not ask for a confirmation.")]
+Yes = Annotated[bool, typer.Option("--yes", help="Do not ask for confirmation.")]
 
 
 def _pairs(client: Client, name: str, cluster: str, namespace: str) -> list[Any]:
@@ -53,7 +53,7 @@ def _row(pair: dict[str, Any]) -> tuple[str, ...]:
 
 @app.command("list")
 def list_standbys(name: ServiceName, cluster: ClusterOfService = "", namespace: Namespace = "") -> None:
-    """Show the standbys of a service, and how far they are behind."""
+    """Show the standbys of a service, and their replication lag."""
     client, empty = connected(), ""
     if not (pairs := _pairs(client, name, cluster, namespace)):
         refusal = client.get(f"services/{client.service(name, cluster, namespace)['id']}/standbys/")["refusal"]
@@ -69,12 +69,14 @@ def create(
     cluster: Annotated[str, typer.Option(help="The cluster of the standby.", autocompletion=completion.clusters)],
     new_name: Annotated[str, typer.Option("--as", help="Its name; by default that of the source.")] = "",
     new_namespace: Annotated[str, typer.Option("--into", help="Its namespace; by default that of the source.")] = "",
-    source: Annotated[str, typer.Option("--from", help="The cluster of the source, if its name is not unique.")] = "",
+    source: Annotated[
+        str, typer.Option("--from", metavar="CLUSTER", help="The cluster of the source, if its name is not unique.")
+    ] = "",
     namespace: Namespace = "",
     wait: Wait = False,
     timeout: Timeout = 3600,
 ) -> int:
-    """Install a read-only standby that follows a service."""
+    """Install a read-only standby that replicates a service."""
     client = connected()
     given = {"cluster": cluster, "name": new_name, "namespace": new_namespace}
     address = f"services/{client.service(name, source, namespace)['id']}/standbys/"
@@ -89,17 +91,17 @@ def promote(
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
     source_is_off: Annotated[
-        bool, typer.Option("--source-is-off", help="You have made sure that the source takes no writes.")
+        bool, typer.Option("--source-is-off", help="You have made sure that the source accepts no writes.")
     ] = False,
     yes: Yes = False,
     wait: WaitForEnd = False,
     timeout: Timeout = 3600,
 ) -> int:
-    """Make a standby the primary, and suspend its source."""
+    """Promote a standby to primary, and suspend its source."""
     client = connected()
     standby = _side(client, "standby", name, cluster, namespace)
     if not yes:
-        lost = "What the standby cannot get from the source is lost. If it still runs, both take writes."
+        lost = "What the standby cannot get from the source is lost. If it still runs, both accept writes."
         planned = "The source is suspended, and clients must connect to the standby. No acknowledged write is lost."
         pairs = client.get(f"services/{standby['id']}/standbys/")["results"]
         notes = [note for pair in pairs if pair["standby"]["id"] == standby["id"] for note in pair.get("notes", ())]
@@ -121,6 +123,6 @@ def release(
     client = connected()
     former = _side(client, "primary", name, cluster, namespace)
     if not yes:
-        output.confirm(f"Release {_named(former)}", "It takes writes again, and they never reach its successor.")
+        output.confirm(f"Release {_named(former)}", "It accepts writes again, and they never reach the new primary.")
     operation = client.post(f"services/{former['id']}/standbys/release/", {"confirm": former["name"]})
     return output.follow(client, operation, wait, timeout)

@@ -16,7 +16,7 @@ from anywhere.cli.lib.waiting import Timeout, WaitForEnd
 app = typer.Typer(no_args_is_help=True)
 app.command("list", help="List the topics with their partitions, replicas and settings.")(list_databases)
 TopicName = Annotated[str, typer.Argument(metavar="TOPIC")]
-Partitions = Annotated[int | None, typer.Option(help="How many it has. Kafka cannot remove partitions.")]
+Partitions = Annotated[int | None, typer.Option(help="The number of partitions. Kafka cannot remove partitions.")]
 Partition = Annotated[int | None, typer.Option(help="Only this partition.")]
 Settings = Annotated[list[str] | None, typer.Option("--set", metavar="NAME=VALUE", help="Such as retention.ms=60000.")]
 
@@ -60,7 +60,7 @@ def change_topic(
     topic: TopicName,
     partitions: Partitions = None,
     settings: Settings = None,
-    unset: Annotated[list[str] | None, typer.Option(metavar="NAME", help="Return a setting to its default.")] = None,
+    unset: Annotated[list[str] | None, typer.Option(metavar="NAME", help="Reset a setting to its default.")] = None,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
     wait: WaitForEnd = True,
@@ -75,7 +75,7 @@ def change_topic(
 def delete_topic(
     name: ServiceName,
     topic: TopicName,
-    skip_backup: Annotated[bool, typer.Option("--skip-backup", help="Take no backup first.")] = False,
+    skip_backup: Annotated[bool, typer.Option("--skip-backup", help="Skip the backup.")] = False,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
     yes: Yes = False,
@@ -95,7 +95,7 @@ def records(
     name: ServiceName,
     topic: TopicName,
     partition: Partition = None,
-    count: Annotated[int, typer.Option(help="How many of each partition, at most 20.")] = 10,
+    count: Annotated[int, typer.Option(help="The number of records per partition, at most 20.")] = 10,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
@@ -119,7 +119,7 @@ def reset_offsets(
     name: ServiceName,
     topic: TopicName,
     group: Annotated[str, typer.Option(help="The consumer group. Stop its consumers first.")],
-    to: Annotated[str, typer.Option(help="earliest, latest, an offset or a time.")],
+    to: Annotated[str, typer.Option(metavar="POSITION", help="earliest, latest, an offset or a time.")],
     partition: Partition = None,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
@@ -127,7 +127,7 @@ def reset_offsets(
     wait: WaitForEnd = True,
     timeout: Timeout = 900,
 ) -> int:
-    """Set where a consumer group goes on in a topic, and print its former offsets."""
+    """Reset the offsets of a consumer group in a topic, and print the previous ones."""
     position = to if to.isalpha() or to.isdecimal() else times.moment(to).isoformat()
     if not yes:
         output.confirm(f"Reset the offsets of {group} in {topic}", "It will read records again, or skip some.")
@@ -139,13 +139,13 @@ def reset_offsets(
 def restore_topic(
     name: ServiceName,
     topic: TopicName,
-    new: Annotated[str, typer.Option("--as", help="A name that no topic has now.")],
+    new: Annotated[str, typer.Option("--as", help="The name of the new topic.")],
     at: Annotated[str, typer.Option(help="The newest backup up to this time.")] = "",
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
     wait: WaitForEnd = True,
     timeout: Timeout = 3600,
 ) -> int:
-    """Make a new topic with the settings and records that one has in a backup."""
+    """Restore a topic from a backup as a new topic, with its settings and records."""
     body = {"name": topic, "new_name": new, "at": times.moment(at).isoformat() if at else None}
     return _request((name, cluster, namespace), "restore-topic", body, wait, timeout)

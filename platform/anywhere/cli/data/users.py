@@ -17,7 +17,7 @@ app = typer.Typer(no_args_is_help=True)
 databases_app = typer.Typer(no_args_is_help=True)
 UserName = Annotated[str, typer.Argument(metavar="USER")]
 DatabaseName = Annotated[str, typer.Argument(metavar="DATABASE")]
-Yes = Annotated[bool, typer.Option("--yes", help="Do not ask for a confirmation.")]
+Yes = Annotated[bool, typer.Option("--yes", help="Do not ask for confirmation.")]
 
 
 class AccessLevel(StrEnum):
@@ -37,7 +37,7 @@ def _row(user: dict[str, Any]) -> tuple[str, ...]:
 
 @app.command("list")
 def list_users(name: ServiceName, cluster: ClusterOfService = "", namespace: Namespace = "") -> None:
-    """List the users of a service, and which services are bound by each."""
+    """List the users of a service, and the services that use each."""
     client = connected()
     found = client.get(f"services/{client.service(name, cluster, namespace)['id']}/users/")
     output.listing(found["results"], ("USER", "ACCESS", "DATABASE", "USED BY", "ROTATED"), _row, found["refusal"])
@@ -53,7 +53,9 @@ def create_user(
     database: Annotated[str, typer.Option(help="Its database; by default the main one.")] = "",
     option: Annotated[
         list[str] | None,
-        typer.Option(metavar="NAME=VALUE", help="A further permission or limit, such as Kafka's topics=orders,clicks."),
+        typer.Option(
+            metavar="NAME=VALUE", help="An additional permission or limit, such as Kafka's topics=orders,clicks."
+        ),
     ] = None,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
@@ -77,13 +79,13 @@ def rotate(
     name: ServiceName,
     user: Annotated[str, typer.Argument(metavar="USER", help="By default the main user.")] = "",
     everything: Annotated[bool, typer.Option("--all", help="After a leak: all users and internal passwords.")] = False,
-    overlap: Annotated[int, typer.Option(help="Minutes for which both passwords work, for clients you change.")] = 0,
+    overlap: Annotated[int, typer.Option(help="How long both passwords work, so that you can update clients.")] = 0,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
     wait: WaitForEnd = True,
     timeout: Timeout = 3600,
 ) -> int:
-    """Give a user a new password, restart the services that are bound by it, and end the former password."""
+    """Rotate a user's password: set a new one, restart the services that use it, and revoke the old one."""
     client, body = connected(), {"name": user, "everything": everything, "overlap_minutes": overlap}
     operation = client.post(f"services/{client.service(name, cluster, namespace)['id']}/users/rotate/", body)
     return output.follow(client, operation, wait, timeout + 60 * overlap)
@@ -136,7 +138,7 @@ def create_database(
 def delete_database(
     name: ServiceName,
     database: DatabaseName,
-    skip_backup: Annotated[bool, typer.Option("--skip-backup", help="Take no backup first.")] = False,
+    skip_backup: Annotated[bool, typer.Option("--skip-backup", help="Skip the backup.")] = False,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
     yes: Yes = False,

@@ -13,12 +13,12 @@ from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout, WaitForEnd
 
 app = typer.Typer(no_args_is_help=True)
-Cluster = Annotated[str, typer.Option("--cluster", help="Only those of this cluster.")]
+Cluster = Annotated[str, typer.Option("--cluster", help="Filter by cluster.")]
 
 
 @app.command("list")
 def list_volumes(cluster: Cluster = "", namespace: Namespace = "") -> None:
-    """List the volumes that are kept."""
+    """List the retained volumes."""
     client = connected()
     found = client.placed("volume", cluster, namespace)
     if output.options.json:
@@ -29,20 +29,22 @@ def list_volumes(cluster: Cluster = "", namespace: Namespace = "") -> None:
          output.age(v["kept_since"]))
         for v in found
     ]  # fmt: skip
-    columns = ("NAME", "SIZE", "SERVICE", "CLUSTER", "NAMESPACE", "AGE", "KEPT FOR")
-    output.table(columns, rows, "No volumes are kept.")
+    columns = ("NAME", "SIZE", "SERVICE", "CLUSTER", "NAMESPACE", "AGE", "RETAINED FOR")
+    output.table(columns, rows, "There are no retained volumes.")
 
 
 @app.command("delete")
 def delete(
     name: str,
-    confirm: Annotated[str, typer.Option(help="The volume's name, typed again: its data is deleted permanently.")] = "",
+    confirm: Annotated[
+        str, typer.Option(help="The volume's name, to confirm that its data is deleted permanently.")
+    ] = "",
     cluster: Cluster = "",
     namespace: Namespace = "",
     wait: WaitForEnd = False,
     timeout: Timeout = 300,
 ) -> int:
-    """Delete a kept volume and its data permanently."""
+    """Delete a retained volume and its data permanently."""
     client = connected()
     volume = _volume(client, name, cluster, namespace)
     operation = client.post(f"volumes/{volume['id']}/delete/", {"confirm": confirm})

@@ -264,7 +264,7 @@ class Client:
         if not found:
             raise errors.not_found(noun, name, f"There are: {', '.join(row['name'] for row in rows) or 'none'}.")
         if len(found) > 1:
-            raise errors.ambiguous(noun, [row["id"] for row in found], "Name it by its id.")
+            raise errors.ambiguous(noun, [row["id"] for row in found], "Specify its ID.")
         return found[0]
 
     def only_cluster(self) -> Any:
@@ -344,7 +344,9 @@ class Client:
             elsewhere = self.places_of(row for row in rows if row["name"] == name)
             members = sorted({row["name"] for row in rows if (row.get("stack") or {}).get("name") == name})
             if members and not elsewhere:
-                raise errors.not_found(noun, name, f"That is a stack. Name one of its services: {', '.join(members)}.")
+                raise errors.not_found(
+                    noun, name, f"That is a stack. Specify one of its services: {', '.join(members)}."
+                )
             raise errors.not_here(noun, name, elsewhere)
         return found[0]
 

@@ -34,9 +34,9 @@ stacks = _names(lambda client: f"{client.org}stacks/")
 clusters = _names(lambda client: f"{client.org}clusters/")
 packages = _names(lambda client: "catalog/packages/")
 
-ServiceName = Annotated[str, typer.Argument(help="The service, by its name or id.", autocompletion=services)]
-StackName = Annotated[str, typer.Argument(help="The stack, by its name or id.", autocompletion=stacks)]
-ClusterName = Annotated[str, typer.Argument(help="The cluster, by its name or id.", autocompletion=clusters)]
+ServiceName = Annotated[str, typer.Argument(help="The service, by name or ID.", autocompletion=services)]
+StackName = Annotated[str, typer.Argument(help="The stack, by name or ID.", autocompletion=stacks)]
+ClusterName = Annotated[str, typer.Argument(help="The cluster, by name or ID.", autocompletion=clusters)]
 PackageName = Annotated[
     str, typer.Argument(help="The package or stack: its name, or provider/name.", autocompletion=packages)
 ]

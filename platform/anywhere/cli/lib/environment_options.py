@@ -17,7 +17,7 @@ from anywhere.cli.lib import errors, output
 
 Project = Annotated[str, typer.Option(help="The project; by default ANYWHERE_PROJECT, or the linked one.")]
 Environment = Annotated[
-    str, typer.Option(help="Its environment, or PROJECT/ENVIRONMENT; by default the linked one, or the main one.")
+    str, typer.Option(help="The environment, or PROJECT/ENVIRONMENT; by default the linked one, or the main one.")
 ]
 _OTHER_MEANING = ("anywhere.cli.clusters.", "anywhere.cli.people.", "anywhere.cli.projects.")  # of --namespace
 

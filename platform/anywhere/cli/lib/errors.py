@@ -40,7 +40,7 @@ def of_problem(status: int, problem: dict[str, Any]) -> CliError:
         for change in edit["changes"]:
             what = change["path"] or change["what"]
             detail += f"\n  {what}: {quoted(change['before'])} → {quoted(change['after'])}"
-    return CliError(str(problem.get("title") or f"The server answered {status}"), detail.strip(), code, problem)
+    return CliError(str(problem.get("title") or f"The server responded with {status}"), detail.strip(), code, problem)
 
 
 def quoted(value: Any) -> str:
@@ -165,7 +165,7 @@ def linked_elsewhere(folder: str, project: str, organization: str, server: str) 
     """Return the error for a folder whose link is of another organization or server than the one in use."""
     detail = (
         f"{folder} is linked to {project} of {organization} on {server}. Sign in there or add --org {organization}, "
-        "or end the link: anywhere unlink"
+        "or remove the link: anywhere unlink"
     )
     return CliError("This folder is linked to another organization", detail, USAGE)
 
@@ -187,7 +187,7 @@ def removal_unconfirmed(environment: str, services: Iterable[str]) -> CliError:
         f"This uninstalls the services of {environment} and deletes their data: {', '.join(services) or 'none'}. "
         f"Add --confirm {environment.rpartition('/')[2]}."
     )
-    return CliError("The removal needs a confirmation", detail, REFUSED)
+    return CliError("The removal needs confirmation", detail, REFUSED)
 
 
 def no_scrub() -> CliError:
@@ -290,12 +290,12 @@ def no_support_request(service: str) -> CliError:
 def no_pages(service: str) -> CliError:
     """Return the error for a service without a web page."""
     detail = f"Its package declares no HTTP port. Try: anywhere connect {service}"
-    return CliError(f"{service} has no web page", detail, NOT_FOUND)
+    return CliError(f"{service} has no web UI", detail, NOT_FOUND)
 
 
 def confirmation_needed(title: str, danger: str) -> CliError:
     """Return the error for a dangerous command that cannot prompt for confirmation."""
-    return CliError(f"{title} needs a confirmation", f"{danger} Add --yes to confirm.", REFUSED)
+    return CliError(f"{title} needs confirmation", f"{danger} Add --yes to confirm.", REFUSED)
 
 
 def not_confirmed() -> CliError:
@@ -310,7 +310,7 @@ def result_not_saved(why: str) -> CliError:
 
 def node_command_failed(command: str, why: str) -> CliError:
     """Return the error for a command that was to turn a node off or on."""
-    return CliError(f"`{command}` failed", f"{why} The suite is cancelled. Check that the node is on.")
+    return CliError(f"`{command}` failed", f"{why} The conformance tests are cancelled. Check that the node is on.")
 
 
 def monitoring_options_conflict() -> CliError:
@@ -349,7 +349,7 @@ def join_waits(title: str, exit_code: int) -> CliError:
 
 def without_needs_stack(package: str) -> CliError:
     """Return the error for --without on a package that is not a stack."""
-    return CliError("There are no members to leave out", f"{package} is one service; --without is for stacks.", USAGE)
+    return CliError("There are no members to omit", f"{package} is one service; --without is for stacks.", USAGE)
 
 
 def stack_without_hooks() -> CliError:
@@ -408,7 +408,9 @@ def own_provider_needed(names: Sequence[str]) -> CliError:
 
 def customer_needed(name: str) -> CliError:
     """Return the error for a managed service that is named without its customer."""
-    return CliError("Name the customer and the service", f"{name}: write CUSTOMER/NAME, or the id in the list.", USAGE)
+    return CliError(
+        "Specify the customer and the service", f"{name}: write CUSTOMER/NAME, or the id in the list.", USAGE
+    )
 
 
 def invalid_target(text: str) -> CliError:
@@ -424,7 +426,7 @@ def action_not_awaited(title: str, command: str, exit_code: int) -> CliError:
 def action_not_approved() -> CliError:
     """Return the error for an action that no longer waits for approval, and has not started."""
     detail = "The customer has rejected it, or it has expired or become outdated."
-    return CliError("The action was not carried out", detail, REFUSED)
+    return CliError("The action was not run", detail, REFUSED)
 
 
 def management_ended() -> CliError:
@@ -481,7 +483,7 @@ def no_quiet_hours(text: str) -> CliError:
 
 def time_zone_unknown() -> CliError:
     """Return the error for a machine whose time zone has no IANA name."""
-    return CliError("The time zone of this machine is not known", "Name one: --time-zone Europe/Berlin", USAGE)
+    return CliError("The time zone of this machine is not known", "Specify one: --time-zone Europe/Berlin", USAGE)
 
 
 def no_stages(text: str) -> CliError:

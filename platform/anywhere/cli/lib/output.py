@@ -218,13 +218,13 @@ def _command_of(action: dict[str, Any], service: str, can_reapply: bool) -> str:
 
 
 TITLES = {  # of the kinds whose own words do not say it
-    "apply_set": "apply", "register": "connect", "make_public": "set the public address of", "drill": "run a drill of",
+    "apply_set": "apply", "register": "connect", "make_public": "set the public address of",
     "rollback": "roll back", "preflight": "check", "upgrade_check": "check the upgrade of", "start_run": "run",
     "stop_run": "stop the run of", "deploy_environment": "deploy to", "copy_environment": "create the copy",
     "delete_database": "delete a database of", "rotate": "rotate the password of",
     "create_topic": "create a topic in", "change_topic": "change a topic of", "delete_topic": "delete a topic of",
     "restore_topic": "restore a topic of", "reset_offsets": "reset offsets in",
-    "furnish_sample": "furnish", "remove_sample": "remove",
+    "drill": "run a test restore of", "furnish_sample": "create", "remove_sample": "remove",
 }  # fmt: skip
 
 

@@ -67,7 +67,7 @@ def before_change(client: Client, address: str, change: dict[str, Any]) -> None:
 
 def at_present(client: Client, address: str) -> None:
     """Print the price of the service at `address`, with the rates at which it would grow."""
-    show(_get(client, address).get("price"), "Price at its present size")
+    show(_get(client, address).get("price"), "Price at its current size")
 
 
 def _label(estimate: dict[str, Any]) -> str:

@@ -17,7 +17,7 @@ Files = Annotated[
 ]
 Sets = Annotated[
     list[str] | None,
-    typer.Option("--set", help="Values: key=value, a.b=1,list={x,y}. Put secrets into a file instead."),
+    typer.Option("--set", help="Set values as in Helm: a.b=1,list={x,y}. Put secrets into a file instead."),
 ]
 Strings = Annotated[list[str] | None, typer.Option("--set-string", help="Like --set; every value is a string.")]
 Jsons = Annotated[list[str] | None, typer.Option("--set-json", help="Like --set; every value is JSON.")]

@@ -22,14 +22,12 @@ from anywhere.lib.times import format_time
 app = typer.Typer()
 
 SEVERITIES = {"critical": "red", "warning": "yellow", "info": "dim"}
-Service = Annotated[str, typer.Option(help="Only of this service, by its name or id.", autocompletion=services)]
-Cluster = Annotated[str, typer.Option(help="Only of this cluster, by its name or id.", autocompletion=clusters)]
-SeverityOption = Annotated[
-    list[str] | None, typer.Option(help="Only critical, warning or info alerts; may be repeated.")
-]
+Service = Annotated[str, typer.Option(help="Filter by service, by name or ID.", autocompletion=services)]
+Cluster = Annotated[str, typer.Option(help="Filter by cluster, by name or ID.", autocompletion=clusters)]
+SeverityOption = Annotated[list[str] | None, typer.Option(help="Only critical, warning or info alerts. Repeatable.")]
 
 
-All = Annotated[bool, typer.Option("--all", help="Resolved ones, too.")]
+All = Annotated[bool, typer.Option("--all", help="Include resolved alerts.")]
 
 
 @app.callback(invoke_without_command=True)
@@ -54,7 +52,7 @@ def list_alerts(all_: All = False) -> None:
          _state(a), _source(a), a["title"], f"{a['detail']}{_metrics(client, a)}")
         for a in found
     ]  # fmt: skip
-    output.table(("ID", "SEVERITY", "OF", "AGE", "STATE", "SOURCE", "ALERT", ""), rows, "No alerts.")
+    output.table(("ID", "SEVERITY", "RESOURCE", "AGE", "STATE", "SOURCE", "ALERT", ""), rows, "No alerts.")
 
 
 def _where(alert: dict[str, Any]) -> str:
@@ -90,7 +88,7 @@ def acknowledge(
     alert_id: Annotated[str, typer.Argument(metavar="ID", help="The alert, as `anywhere alerts` lists it.")],
     undo: Annotated[bool, typer.Option("--undo", help="Unacknowledge it: reminders are sent again.")] = False,
 ) -> None:
-    """Acknowledge an alert: others see who takes care of it, and reminders end."""
+    """Acknowledge an alert: others see who is working on it, and reminders stop."""
     alert = connected().post(f"alerts/{alert_id}/acknowledge/", {"acknowledged": not undo})
     output.result(alert, f"{alert['title']}: {'no longer acknowledged' if undo else 'acknowledged'}")
 
@@ -99,14 +97,14 @@ def acknowledge(
 def mute(
     service: Service = "",
     cluster: Cluster = "",
-    package: Annotated[str, typer.Option(help="Only of services of this package.")] = "",
+    package: Annotated[str, typer.Option(help="Filter by package.")] = "",
     severity: SeverityOption = None,
     everything: Annotated[bool, typer.Option("--everything", help="All alerts of the organization.")] = False,
     duration: Annotated[str, typer.Option("--for", help="How long: 30m, 8h or 2d; 90d at most.")] = "1h",
     until: Annotated[str, typer.Option(help="An end time instead, such as 2030-01-31T08:00 in local time.")] = "",
     reason: Annotated[str, typer.Option(help="The reason; others see it.")] = "",
 ) -> None:
-    """Mute alerts: they are still listed, but no messages are sent until the mute ends."""
+    """Mute alerts: they are still listed, but no notifications are sent until the mute ends."""
     if not (service or cluster or package or severity or everything):
         raise CliError("Nothing to mute", "Specify --service, --cluster, --package, --severity or --everything.", USAGE)
     end = _end(duration, until)
@@ -144,7 +142,7 @@ def mutes() -> None:
         output.document(found)
         return
     rows = [(m["id"], _muted(client, m), local(m["until"]), m["created_by"], m["reason"]) for m in found]
-    output.table(("ID", "WHAT", "UNTIL", "BY", "WHY"), rows, "Nothing is muted.")
+    output.table(("ID", "MUTED", "UNTIL", "BY", "REASON"), rows, "Nothing is muted.")
 
 
 def _muted(client: Client, found: dict[str, Any]) -> str:
@@ -169,12 +167,12 @@ def unmute(
 ) -> None:
     """End a mute now."""
     connected().call("DELETE", f"mutes/{mute_id}/")
-    output.result(None, "Messages are sent again.")
+    output.result(None, "Notifications are sent again.")
 
 
 @app.command("quiet")
 def quiet(
-    channel: Annotated[str, typer.Argument(help="The channel, by its name or id.")],
+    channel: Annotated[str, typer.Argument(help="The channel, by name or ID.")],
     hours: Annotated[str, typer.Argument(help="The time range, such as 22:00-07:00; or off.")],
     time_zone: Annotated[str, typer.Option(help="A fixed time zone, such as Europe/Berlin.")] = "",
     person: Annotated[str, typer.Option(help="The member whose time zone they follow; you by default.")] = "",

@@ -15,7 +15,7 @@ app = typer.Typer(no_args_is_help=True)
 
 @app.command("list")
 def list_items() -> None:
-    """List failures, waiting approvals and gaps in protection, most urgent first."""
+    """List failures, pending approvals and protection gaps, most urgent first."""
     client = connected()
     found = client.get(f"{client.org}attention/")
     if output.options.json:
@@ -34,7 +34,7 @@ def list_items() -> None:
 
 @app.command("dismiss")
 def dismiss(key: Annotated[str, typer.Argument(help="The item's key, as the list shows it.")]) -> None:
-    """Take a gap in protection or a failed operation off the list, for everybody."""
+    """Dismiss a protection gap or a failed operation, for everybody."""
     client = connected()
     client.post(f"{client.org}attention/dismissals/", {"key": key})
     output.result({"key": key}, "The item is dismissed.")
@@ -42,7 +42,7 @@ def dismiss(key: Annotated[str, typer.Argument(help="The item's key, as the list
 
 @app.command("undismiss")
 def undismiss() -> None:
-    """Put all dismissed items back."""
+    """List all dismissed items again."""
     client = connected()
     client.call("DELETE", f"{client.org}attention/dismissals/")
     output.result({}, "Dismissed items are listed again.")

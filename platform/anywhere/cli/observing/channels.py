@@ -12,7 +12,7 @@ from anywhere.cli.lib.errors import DONE, FAILED
 from anywhere.cli.lib.session import connected
 
 app = typer.Typer(invoke_without_command=True)
-ChannelName = Annotated[str, typer.Argument(help="The channel, by its name or id.")]
+ChannelName = Annotated[str, typer.Argument(help="The channel, by name or ID.")]
 
 
 def find(client: Client, name: str) -> Any:
@@ -22,7 +22,7 @@ def find(client: Client, name: str) -> Any:
 
 @app.callback()
 def list_channels(context: typer.Context) -> None:
-    """List the channels that messages go to, with their quiet hours; add, test and remove them."""
+    """List the notification channels, with their quiet hours; add, test and remove them."""
     if context.invoked_subcommand is None:
         client = connected()
         output.listing(
@@ -35,11 +35,13 @@ def list_channels(context: typer.Context) -> None:
 
 @app.command("add")
 def add(
-    name: Annotated[str, typer.Argument(help="What to call it.")],
+    name: Annotated[str, typer.Argument(help="Its name.")],
     kind: Annotated[
         str, typer.Option(help="email, webhook, slack, teams, discord, telegram, pagerduty, alertmanager.")
     ],
-    to: Annotated[list[str] | None, typer.Option(help="An address of an email channel. Repeatable.")] = None,
+    to: Annotated[
+        list[str] | None, typer.Option(metavar="EMAIL", help="An address of an email channel. Repeatable.")
+    ] = None,
     settings: Annotated[
         str, typer.Option(help="A YAML or JSON file with its settings, such as url; - for standard input.")
     ] = "",
@@ -57,7 +59,7 @@ def add(
 
 @app.command("test")
 def send_test(channel: ChannelName) -> int:
-    """Send a test message now; the exit code says whether it was delivered."""
+    """Send a test notification now; the exit code says whether it was delivered."""
     client = connected()
     found = client.post(f"channels/{find(client, channel)['id']}/test/")
     output.result(found, "Delivered." if found["delivered"] else f"Not delivered: {found['detail']}")
@@ -66,7 +68,7 @@ def send_test(channel: ChannelName) -> int:
 
 @app.command("remove")
 def remove(channel: ChannelName) -> None:
-    """Remove a channel, with the messages that it has not sent yet."""
+    """Remove a channel, with its unsent notifications."""
     client = connected()
     found = find(client, channel)
     client.call("DELETE", f"channels/{found['id']}/")

@@ -22,10 +22,10 @@ COLOURS = ("cyan", "green", "yellow", "blue", "magenta", "bright_cyan", "bright_
 
 def logs(
     name: ServiceName,
-    follow: Annotated[bool, typer.Option("--follow", "-f", help="Print new lines as they come, until Ctrl-C.")] = False,
+    follow: Annotated[bool, typer.Option("--follow", "-f", help="Stream new lines, until Ctrl-C.")] = False,
     since: Annotated[str, typer.Option(help="Start time: 10m, 2h, 1d, or 2026-01-31T12:00:00Z.")] = "",
-    pod: Annotated[list[str] | None, typer.Option(help="Only of this pod. May be repeated.")] = None,
-    container: Annotated[list[str] | None, typer.Option(help="Only of containers of this name.")] = None,
+    pod: Annotated[list[str] | None, typer.Option(help="Filter by pod. Repeatable.")] = None,
+    container: Annotated[list[str] | None, typer.Option(help="Filter by container name.")] = None,
     previous: Annotated[bool, typer.Option("--previous", help="Logs of each container's previous run.")] = False,
     grep: Annotated[str, typer.Option(help="Only lines with this text, ignoring case.")] = "",
     level: Annotated[list[str] | None, typer.Option(help="Only error, warning, info or debug.")] = None,

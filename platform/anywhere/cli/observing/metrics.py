@@ -29,7 +29,7 @@ class Range(StrEnum):
     MONTH = "30d"
 
 
-Panels = Annotated[list[str] | None, typer.Option(help="Show this panel over time, such as cpu. May be repeated.")]
+Panels = Annotated[list[str] | None, typer.Option(help="Show this panel over time, such as cpu. Repeatable.")]
 Span = Annotated[Range, typer.Option("--range", help="How much time the panels cover.")]
 
 
@@ -81,7 +81,7 @@ def _print_hint(hint: dict[str, str], name: str, cluster: str, namespace: str) -
     if hint["setting"]:
         place = (["--cluster", cluster] if cluster else []) + (["--namespace", namespace] if namespace else [])
         command = shlex.join(["anywhere", "services", "change", name, *place, "--set", f"{hint['setting']}=true"])
-        output.err.print(Text(f"To switch on: {command}"), soft_wrap=True)
+        output.err.print(Text(f"To enable: {command}"), soft_wrap=True)
 
 
 def _print_now(command: str, answer: dict[str, Any]) -> None:
@@ -93,7 +93,7 @@ def _print_now(command: str, answer: dict[str, Any]) -> None:
     rows += [(_volume_name(one), format_measure(one["used"], "bytes"), "", format_measure(one["capacity"], "bytes"))
              for one in now["volumes"]]  # fmt: skip
     rows.append(("Restarts", format_measure(now["restarts"], "count"), "", ""))
-    output.table(("WHAT", "USED", "REQUESTED", "LIMIT"), rows, "")
+    output.table(("RESOURCE", "USED", "REQUESTED", "LIMIT"), rows, "")
     if answer["panels"]:
         output.out.print(f"\nPanels: {', '.join(one['id'] for one in answer['panels'])}", soft_wrap=True)
         output.out.print(f"Show one: {command} --panel {answer['panels'][0]['id']}", soft_wrap=True)
@@ -116,4 +116,4 @@ def _print_panel(panel: dict[str, Any], span: str) -> None:
             for value in (newest, min(known, default=None), max(known, default=None))
         ]
         rows.append((one["label"], *shown, "" if one["limit"] else sparkline(one["values"])))
-    output.table(("SERIES", "NOW", "LEAST", "MOST", f"LAST {span}"), rows, "No data in this time range.")
+    output.table(("SERIES", "NOW", "MIN", "MAX", f"LAST {span}"), rows, "No data in this time range.")

@@ -16,10 +16,10 @@ app = typer.Typer(no_args_is_help=True)
 
 @app.command("list")
 def list_operations(
-    service: Annotated[str, typer.Option(help="Only of this service.")] = "",
-    state: Annotated[str, typer.Option(help="Only in this state; active for all that have not ended.")] = "",
+    service: Annotated[str, typer.Option(help="Filter by service.")] = "",
+    state: Annotated[str, typer.Option(help="Filter by state; active for all that have not ended.")] = "",
 ) -> None:
-    """List the last operations."""
+    """List recent operations."""
     client = connected()
     if service and any(client.place()):
         service = client.service(service)["id"]
@@ -32,7 +32,7 @@ def list_operations(
          output.age(o["created_at"]), (o["error"] or {}).get("title", ""))
         for o in found
     ]  # fmt: skip
-    output.table(("ID", "KIND", "OF", "STATE", "AGE", ""), rows, "No operations yet.")
+    output.table(("ID", "KIND", "RESOURCE", "STATE", "AGE", ""), rows, "No operations yet.")
 
 
 @app.command("show")
@@ -51,7 +51,7 @@ def show(operation_id: str) -> int:
 
 
 @app.command("watch")
-def watch(operation_id: str, timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 900) -> int:
+def watch(operation_id: str, timeout: Annotated[float, typer.Option(help="The maximum time to wait.")] = 900) -> int:
     """Watch an operation until it ends."""
     client = connected()
     return output.follow(client, client.operation(operation_id), True, timeout)

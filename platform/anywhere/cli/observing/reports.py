@@ -21,11 +21,11 @@ def report(
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
-    """Show what a server does now: running queries, top statements, locks, consumer lag or a slow log."""
+    """Show a server's running and slow queries, top statements, locks or consumer lag."""
     client = connected()
     path = f"services/{client.service(name, cluster, namespace)['id']}/reports/"
     if cancel and not which:
-        raise typer.BadParameter("Name the report that has this row.", param_hint="--cancel")
+        raise typer.BadParameter("Specify the report that has this row.", param_hint="--cancel")
     if not which:
         found, columns = client.get(path)["results"], ("REPORT", "TITLE", "")
         output.listing(found, columns, lambda one: (one["name"], one["title"], one["summary"]), "It has no reports.")

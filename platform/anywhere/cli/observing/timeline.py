@@ -33,10 +33,10 @@ class EntryKind(StrEnum):
 def timeline(
     name: ServiceName,
     since: Annotated[str, typer.Option(help="Start time: 2h, 7d, or 2030-01-31T08:00 in local time.")] = "24h",
-    until: Annotated[str, typer.Option(help="End time, in the same formats; now when left out.")] = "",
+    until: Annotated[str, typer.Option(help="End time, in the same formats; now by default.")] = "",
     kind: Annotated[
         list[EntryKind] | None,
-        typer.Option(help="Only this kind; may be repeated. `log` has log errors and OOM kills."),
+        typer.Option(help="Only this kind. Repeatable. `log` has log errors and OOM kills."),
     ] = None,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
@@ -59,7 +59,7 @@ def timeline(
         for one in reversed(answer["entries"])
     ]  # fmt: skip
     output.table(
-        (f"TIME ({now.astimezone():%Z})", "FOR", "KIND", "WHAT", ""), rows, "Nothing happened in this time range."
+        (f"TIME ({now.astimezone():%Z})", "DURATION", "KIND", "EVENT", ""), rows, "Nothing happened in this time range."
     )
     if answer["cut"]:
         output.err.print(

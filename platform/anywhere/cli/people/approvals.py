@@ -14,7 +14,7 @@ from anywhere.cli.lib.session import connected
 from anywhere.cli.lib.waiting import Timeout, Wait
 
 app = typer.Typer(no_args_is_help=True)
-RequestId = Annotated[str, typer.Argument(help="The id of the request, or its beginning.")]
+RequestId = Annotated[str, typer.Argument(help="The id of the request, or a prefix of it.")]
 Comment = Annotated[str, typer.Option(help="For the requester and the audit trail.")]
 
 
@@ -24,7 +24,7 @@ def _address(client: Client, request: str) -> str:
         if not ids or not request:
             raise errors.not_found("request", request, "See: anywhere approvals list")
         if len(ids) > 1:
-            raise errors.ambiguous("request", ids, "Give more of the id.")
+            raise errors.ambiguous("request", ids, "Specify more of the ID.")
         request = ids[0]
     return f"{client.org}approvals/{request}/"
 
@@ -57,23 +57,23 @@ def _follow(client: Client, held: dict[str, Any], wait: bool, timeout: float) ->
 @app.command("require")
 def require(
     cluster: Annotated[str, typer.Argument(help="The cluster.", autocompletion=completion.clusters)],
-    off: Annotated[bool, typer.Option("--off", help="Lift the rule; that needs approval too.")] = False,
+    off: Annotated[bool, typer.Option("--off", help="Stop requiring approval; that needs approval too.")] = False,
 ) -> None:
-    """Require a second person to install, change, delete and reveal on a cluster."""
+    """Require approval to install, change or delete services on a cluster, and to reveal credentials."""
     client = connected()
     client.post(f"clusters/{client.cluster(cluster)['id']}/approval-rule/", {"is_required": not off})
-    output.result({"is_required": not off}, f"{cluster} needs {'no' if off else 'a'} second person.")
+    output.result({"is_required": not off}, f"{cluster} {'no longer requires' if off else 'requires'} approval.")
 
 
 @app.command("list")
-def list_requests(everything: Annotated[bool, typer.Option("--all", help="Also decided ones.")] = False) -> None:
-    """List the requests that wait."""
+def list_requests(everything: Annotated[bool, typer.Option("--all", help="Include decided requests.")] = False) -> None:
+    """List the pending requests."""
     client = connected()
     output.listing(
         client.pages(f"{client.org}approvals/", state="" if everything else "waiting"),
         ("ID", "REQUEST", "BY", "STATE", "AGE"),
         lambda row: (row["id"][:8], row["name"], row["requested_by"], row["state"], output.age(row["created_at"])),
-        "Nothing waits for approval.",
+        "There are no pending approvals.",
     )
 
 
@@ -93,7 +93,7 @@ def approve(
     wait: Wait = False,
     timeout: Timeout = 900,
 ) -> int:
-    """Show the plan of somebody else's request, and carry it out."""
+    """Show the plan of another member's request, then approve and run it."""
     client = connected()
     address = _address(client, request)
     if not yes:
@@ -116,7 +116,7 @@ def wait_for_decision(request: RequestId, timeout: Timeout = 3600) -> int:
     address = _address(client, request)
     while (held := client.get(address))["state"] == "waiting":
         if time.monotonic() > ends:
-            raise errors.CliError("Nobody has decided yet", "The request keeps waiting.", errors.TIMED_OUT)
+            raise errors.CliError("Nobody has decided yet", "The request is still pending.", errors.TIMED_OUT)
         time.sleep(2)
     if held["state"] != "approved":
         raise errors.CliError("The request was not approved", _outcome(held), errors.REFUSED)

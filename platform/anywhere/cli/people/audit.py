@@ -14,7 +14,7 @@ from anywhere.cli.lib.times import length, local, moment
 
 Search = Annotated[str, typer.Option(help="Only entries with this text.")]
 Action = Annotated[str, typer.Option(help="Only this action, such as service.install.")]
-Actor = Annotated[str, typer.Option(help="Only of the person with this e-mail address.")]
+Actor = Annotated[str, typer.Option(help="Filter by the user's email address.")]
 Since = Annotated[str, typer.Option(help="Only from this time on: 7d, or 2030-01-31T08:00.")]
 Limit = Annotated[int, typer.Option(min=1, max=200, help="The number of entries, without --export.")]
 Export = Annotated[bool, typer.Option("--export", help="Print all matching entries as JSON Lines, oldest first.")]
@@ -57,7 +57,7 @@ def _show(client: Client, parent: str, limit: int, export: bool, **filters: str)
             output.file(text)
     else:
         entries = client.get(f"{parent}audit/", limit=limit, **filters)["results"]
-        output.listing(entries, ("TIME", "WHO", "ACTION", "OF"), _row, "No entries.")
+        output.listing(entries, ("TIME", "ACTOR", "ACTION", "RESOURCE"), _row, "No entries.")
 
 
 def _row(entry: dict[str, Any]) -> tuple[str, ...]:

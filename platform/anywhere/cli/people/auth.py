@@ -31,7 +31,7 @@ def login(
     service_account: Annotated[
         str, typer.Option(help="In a trusted CI job: act as ORGANIZATION/NAME for 15 minutes.")
     ] = "",
-    browser: Annotated[bool, typer.Option(help="Open the link, where there is a browser.")] = True,
+    browser: Annotated[bool, typer.Option(help="Open the link in a browser, if there is one.")] = True,
 ) -> None:
     """Sign in through a browser on this or any other machine; a token is saved for later commands."""
     server = server or output.options.server or config.load().server

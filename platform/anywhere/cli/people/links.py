@@ -23,20 +23,20 @@ def join(name: Annotated[str, typer.Option(help="Your name, for a new account.")
     if not invitation["has_account"]:
         body |= {"name": name, "password": next(answers)}
     elif (saved := config.load()).server.rstrip("/") == client.config.server:  # no other server gets the token
-        client, then = Client(saved), f"Work in it: anywhere --org {invitation['organization']['slug']} …"
+        client, then = Client(saved), f"Use it: anywhere --org {invitation['organization']['slug']} …"
     joined = client.post("auth/invitation/accept/", body)
     output.result(joined, f"{invitation['email']} is {joined['role']} of {joined['name']}. {then}")
 
 
 def reset_password(
-    email: Annotated[str, typer.Option(help="Have a link mailed to this address instead.")] = "",
+    email: Annotated[str, typer.Option(help="Send a link to this email address instead.")] = "",
 ) -> None:
     """Choose a new password. Asks for a reset link and the password, or reads them as two lines."""
     if email:
         response = connected().post("auth/password-reset/", {"email": email})
         if not response["can_mail"]:
             raise errors.no_reset_mail()
-        output.result(response, f"If {email} has an account with a password, a link is on its way.")
+        output.result(response, f"If {email} has an account with a password, a link was sent to it.")
         return
     answers = _link_and_password()
     client, secret = _portal_of(next(answers))
@@ -45,14 +45,14 @@ def reset_password(
 
 
 def sign_up(
-    email: Annotated[str, typer.Option(help="Have a link mailed to this address.")] = "",
+    email: Annotated[str, typer.Option(help="Send a link to this email address.")] = "",
     organization_name: Annotated[str, typer.Option(help="The name of your new organization.")] = "My organization",
     name: Annotated[str, typer.Option(help="Your name.")] = "",
 ) -> None:
     """Create an account. Start with --email; without it, asks for the link and a password, or reads two lines."""
     if email:
         connected().post("auth/sign-up/", {"email": email})
-        output.result(None, f"A mail is on its way to {email}. Open its link, or give it to: anywhere sign-up")
+        output.result(None, f"An email was sent to {email}. Open its link, or give it to: anywhere sign-up")
         return
     answers = _link_and_password()
     client, secret = _portal_of(next(answers))

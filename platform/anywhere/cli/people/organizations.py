@@ -14,7 +14,7 @@ from anywhere.cli.lib.session import connected
 app = typer.Typer(no_args_is_help=True)
 Role = Annotated[str, typer.Option(help="viewer, operator, member or owner.")]
 Slug = Annotated[str, typer.Argument(help="The short name of the organization.")]
-Yes = Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")]
+Yes = Annotated[bool, typer.Option("--yes", "-y", help="Do not ask for confirmation.")]
 
 
 @app.command("list")
@@ -27,7 +27,7 @@ def list_organizations() -> None:
 def create(name: str) -> None:
     """Create an organization, which you own."""
     made = connected().post("organizations/", {"name": name})
-    output.result(made, f"Created {made['slug']}. Work in it: anywhere --org {made['slug']} …")
+    output.result(made, f"Created {made['slug']}. Use it: anywhere --org {made['slug']} …")
 
 
 @app.command("delete")
@@ -48,15 +48,15 @@ def delete_below(parent: str, slug: str, is_confirmed: bool) -> None:
 def approvals(
     second_person: Annotated[bool, typer.Option("--second-person/--one-person", help="How many must approve.")],
 ) -> None:
-    """Set whether an approval, such as that of a model, takes two people."""
+    """Set whether an approval, such as that of a model, requires two people."""
     client = connected()
     changed = client.save("PATCH", client.org, {"needs_second_person": second_person})
-    output.result(changed, f"An approval takes {'two people' if second_person else 'one person'}.")
+    output.result(changed, f"An approval requires {'two people' if second_person else 'one person'}.")
 
 
 @app.command("people")
 def people() -> None:
-    """List the people of the organization, and who is invited."""
+    """List the members of the organization, and pending invitations."""
     columns = ("EMAIL", "NAME", "ROLE", "STATE", "LIMITED TO")
     output.listing(_people(connected()), columns, _person_row, "There are no members.")
 
@@ -98,7 +98,7 @@ def _print_link(invited: dict[str, Any]) -> None:
     if not invited["link"]:
         output.result(invited, f"{invited['email']} is invited. A new organization's links are sent only by mail.")
         return
-    mail = "A mail is on its way; you can also" if invited.get("mail_state") == "sending" else "No mail is sent, so"
+    mail = "An email was sent; you can also" if invited.get("mail_state") == "sending" else "No email is sent, so"
     output.result(invited, f"{invited['email']} is invited. {mail} pass on this one-time link:\n{invited['link']}")
 
 
@@ -120,7 +120,7 @@ def change_limit(
     client = connected()
     body = {"environment": None if environment == "none" else environment}
     changed = client.save("PATCH", _member_address(client, email), body)
-    reach = f"is limited to {_limit_of(changed)}" if changed["limit"] else "reaches the whole organization"
+    reach = f"is limited to {_limit_of(changed)}" if changed["limit"] else "has access to the whole organization"
     output.result(changed, f"{changed['email']} {reach}.")
 
 
@@ -157,9 +157,7 @@ def accept(organization: Annotated[str, typer.Argument(help="Its short name, as 
     """Accept an invitation."""
     client = connected()
     joined = client.post(f"invitations/{_invitation(client, organization)}/accept/")
-    output.result(
-        joined, f"You are {joined['role']} of {joined['name']}. Work in it: anywhere --org {joined['slug']} …"
-    )
+    output.result(joined, f"You are {joined['role']} of {joined['name']}. Use it: anywhere --org {joined['slug']} …")
 
 
 @app.command("decline")

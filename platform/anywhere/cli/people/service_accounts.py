@@ -18,7 +18,7 @@ MINUTES = {"m": 1, "h": 60, "d": 24 * 60}
 SCOPES = ("read", "operate", "deploy", "credentials")
 
 Account = Annotated[str, typer.Argument(help="The name of the service account.")]
-Scopes = Annotated[list[str], typer.Option(help=f"One of {', '.join(SCOPES)}; may be repeated.")]
+Scopes = Annotated[list[str], typer.Option(help=f"One of {', '.join(SCOPES)}. Repeatable.")]
 OnlyCluster = Annotated[str, typer.Option(help="Limit it to this cluster.")]
 OnlyNamespace = Annotated[str, typer.Option(help="Limit it to this namespace.")]
 
@@ -42,7 +42,7 @@ def list_accounts() -> None:
         client.pages(f"{client.org}service-accounts/"),
         ("NAME", "TOKENS", "CI JOBS"),
         lambda account: (account["name"], str(len(account["tokens"])), str(len(account["jobs"]))),
-        "There is none yet: anywhere service-accounts create NAME",
+        "No service accounts yet. Create one: anywhere service-accounts create NAME",
     )
 
 
@@ -74,7 +74,9 @@ def create(account: Account) -> None:
 
 
 @app.command("delete")
-def delete(account: Account, yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False) -> None:
+def delete(
+    account: Account, yes: Annotated[bool, typer.Option("--yes", help="Do not ask for confirmation.")] = False
+) -> None:
     """Delete a service account with its tokens and CI jobs. Its services stay."""
     client = connected()
     path = f"service-accounts/{_find(client, account)['id']}/"
@@ -112,7 +114,7 @@ def trust(
     scope: Scopes,
     branch: Annotated[str, typer.Option(help='The branch that it runs on; "" for any.')] = "main",
     environment: Annotated[str, typer.Option(help="The environment in which the job has to run.")] = "",
-    issuer: Annotated[str, typer.Option(help="Who signs the job's token; for GitLab its address.")] = GITHUB,
+    issuer: Annotated[str, typer.Option(help="The OIDC issuer of the job's token; for GitLab, its URL.")] = GITHUB,
     cluster: OnlyCluster = "",
     namespace: OnlyNamespace = "",
 ) -> None:
@@ -141,7 +143,7 @@ def revoke(
     if not kinds:
         raise errors.not_found("token or job", name, f"List them: anywhere service-accounts show {account}")
     if len(kinds) > 1:
-        raise errors.ambiguous("token or job", list(kinds), "Name it by its id.")
+        raise errors.ambiguous("token or job", list(kinds), "Specify its ID.")
     id_, kind = kinds.popitem()
     client.call("DELETE", f"service-accounts/{document['id']}/{kind}/{id_}/")
     output.result(None, f"Revoked {name}.")

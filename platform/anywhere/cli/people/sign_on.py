@@ -12,7 +12,7 @@ from anywhere.cli.lib.session import connected
 
 app = typer.Typer(no_args_is_help=True)
 Portal = Annotated[bool, typer.Option("--portal", help="For the whole portal, as an administrator.")]
-Yes = Annotated[bool, typer.Option("--yes", help="Do not ask for a confirmation.")]
+Yes = Annotated[bool, typer.Option("--yes", help="Do not ask for confirmation.")]
 Group = Annotated[str, typer.Argument(help="A group as the provider names it; * is everybody.")]
 Where = Annotated[str, typer.Option("--in", help="With --portal: the organization in which the role applies.")]
 
@@ -30,12 +30,12 @@ def set_provider(
     issuer: Annotated[str, typer.Option(help="The issuer URL.")],
     client_id: Annotated[str, typer.Option(help="The ID of the portal's client at the provider.")],
     secret_stdin: Annotated[bool, typer.Option("--secret-stdin", help="Read its secret from standard input.")] = False,
-    groups_claim: Annotated[str | None, typer.Option(help="The claim with the groups; at first `groups`.")] = None,
+    groups_claim: Annotated[str | None, typer.Option(help="The claim with the groups; initially `groups`.")] = None,
     scopes: Annotated[str | None, typer.Option(help="The scopes to request, separated by spaces.")] = None,
     allowed_domains: Annotated[
         str | None, typer.Option(help="The only domains whose people can sign in, separated by commas; empty: all.")
     ] = None,
-    max_age_days: Annotated[int | None, typer.Option(help="How long access lasts unconfirmed; at first 7.")] = None,
+    max_age_days: Annotated[int | None, typer.Option(help="How long access lasts unconfirmed; initially 7.")] = None,
     portal: Portal = False,
 ) -> None:
     """Add or change the OpenID Connect provider."""

@@ -12,7 +12,7 @@ from anywhere.cli.lib.session import connected
 from anywhere.cli.people.organizations import Role
 
 app = typer.Typer(no_args_is_help=True)
-Addresses = Annotated[list[str] | None, typer.Option(help="A member's address. May be repeated.")]
+Addresses = Annotated[list[str] | None, typer.Option(help="A member's address. Repeatable.")]
 
 
 @app.command("list")

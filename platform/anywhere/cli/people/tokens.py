@@ -36,7 +36,7 @@ def create(
 
 
 @app.command("revoke")
-def revoke(token: Annotated[str, typer.Argument(help="The token, by its name or id.")]) -> None:
+def revoke(token: Annotated[str, typer.Argument(help="The token, by name or ID.")]) -> None:
     """Revoke a token."""
     client = connected()
     found = client.named("token", TOKENS, token)

@@ -16,37 +16,37 @@ from anywhere.cli.people.organizations import Slug, Yes, delete_below
 app = typer.Typer(no_args_is_help=True)
 people_app = typer.Typer(no_args_is_help=True)
 organizations_app = typer.Typer(no_args_is_help=True)
-Search = Annotated[str, typer.Option(help="Only those with this text in their name or address.")]
+Search = Annotated[str, typer.Option(help="Filter by a part of the name or email address.")]
 
 
 @people_app.command("list")
 def list_people(search: Search = "") -> None:
-    """List all people."""
+    """List all users."""
     people = connected().pages("admin/people/", q=search)
     output.listing(people, ("EMAIL", "NAME", "STATE", "ORGANIZATIONS", "SIGNED IN"), _person_row, "Nobody matches.")
 
 
 @people_app.command("disable")
 def disable(email: str) -> None:
-    """Lock a person out: revoke their tokens and end their sessions. Their roles stay."""
+    """Disable a user: revoke their tokens and end their sessions. Their roles stay."""
     _change(email, "is disabled", is_active=False)
 
 
 @people_app.command("enable")
 def enable(email: str) -> None:
-    """Let a disabled person sign in again."""
+    """Enable a disabled user."""
     _change(email, "can sign in", is_active=True)
 
 
 @people_app.command("promote")
 def promote(email: str) -> None:
-    """Make a person an administrator of the portal."""
+    """Make a user a portal administrator."""
     _change(email, "is an administrator", is_administrator=True)
 
 
 @people_app.command("demote")
 def demote(email: str) -> None:
-    """Take the administration of the portal from a person."""
+    """Revoke a user's administrator permissions."""
     _change(email, "is not an administrator", is_administrator=False)
 
 
@@ -58,7 +58,7 @@ def confirm_address(email: str) -> None:
 
 @people_app.command("lift-limits")
 def lift_limits(email: str) -> None:
-    """Lift the sign-up limits of a person, and of the organizations that they own."""
+    """Remove the sign-up limits of a user, and of the organizations that they own."""
     client = connected()
     person = client.post(f"{_address(client, email)}lift-limits/")
     output.result(person, f"{email} and their organizations have no sign-up limits.")
@@ -66,7 +66,7 @@ def lift_limits(email: str) -> None:
 
 @people_app.command("reset-link")
 def reset_link(email: str) -> None:
-    """Print a one-time link with which a person chooses a new password."""
+    """Print a one-time password reset link for a user."""
     client = connected()
     reset = client.post(f"{_address(client, email)}reset-link/")
     output.result(reset, f"Pass this on to {email}. It works until {local(reset['expires_at'])}:\n{reset['link']}")

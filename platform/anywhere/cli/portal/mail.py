@@ -42,7 +42,7 @@ def set_server(
 
 
 @app.command("test")
-def send_test(to: Annotated[str, typer.Option(help="The recipient, if not you.")] = "") -> None:
+def send_test(to: Annotated[str, typer.Option(metavar="EMAIL", help="The recipient, if not you.")] = "") -> None:
     """Send a test mail."""
     connected().post(f"{MAIL}test/", {"to": to} if to else {})
     output.result(None, "The mail server accepted the test mail.")

@@ -50,7 +50,10 @@ def _facts(found: dict[str, Any]) -> list[tuple[str, str]]:
         ("Clusters", ", ".join(f"{number} {state}" for state, number in clusters.items()) or "none"),
         ("Database", f"{format_measure(database['size'], 'bytes')}; {largest}"),
         ("Connections", f"{database['connections']} of {database['max_connections']}"),
-        ("Messages", f"{found['notices']['waiting']} waiting, {found['notices']['failing_count']} channels fail"),
+        (
+            "Notifications",
+            f"{found['notices']['waiting']} waiting, {found['notices']['failing_count']} channels failing",
+        ),
         (
             "Disk",
             f"{format_measure(disk['free'], 'bytes')} of {format_measure(disk['size'], 'bytes')} "

@@ -17,7 +17,7 @@ Data = Annotated[
 DataOf = Annotated[
     list[str] | None, typer.Option(help="A service that starts from its latest backup, also a queue. Repeatable.")
 ]
-Empty = Annotated[list[str] | None, typer.Option(help="A service that starts empty in spite of --data. Repeatable.")]
+Empty = Annotated[list[str] | None, typer.Option(help="A service that starts empty despite --data. Repeatable.")]
 Variables = Annotated[
     list[str] | None,
     typer.Option("--env", metavar="[SERVICE/]NAME=VALUE", help="A variable of its own, not a secret. Repeatable."),
@@ -31,12 +31,14 @@ AcceptCredentials = Annotated[
 ]
 Scrubs = Annotated[
     list[str] | None,
-    typer.Option(help="SERVICE=COMMAND: a shell command that cleans its data before others connect. Repeatable."),
+    typer.Option(
+        metavar="SERVICE=COMMAND", help="A shell command that cleans its data before others connect. Repeatable."
+    ),
 ]
 Shares = Annotated[
     list[str] | None, typer.Option(help="A service that is not copied: the copies use the original. Repeatable.")
 ]
-Secrets = Annotated[bool | None, typer.Option(help="Copy the secrets that people gave, such as API keys; the default.")]
+Secrets = Annotated[bool | None, typer.Option(help="Copy the secrets that users set, such as API keys; the default.")]
 KeepPlans = Annotated[bool | None, typer.Option(help="Keep the plans, instead of taking the smallest.")]
 CopyCluster = Annotated[
     str | None, typer.Option(help="The cluster; by default that of the source.", autocompletion=completion.clusters)

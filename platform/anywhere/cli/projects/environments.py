@@ -128,22 +128,24 @@ def _print_copies(services: list[dict[str, Any]]) -> None:
 
 @app.command("accept-credentials")
 def accept_credentials(name: EnvironmentName, wait: Wait = False, timeout: Timeout = 3600) -> int:
-    """Start the workers and release commands that a copy holds back, with the credentials of its source."""
+    """Start the workers and release commands that are paused in a copy, with the credentials of its source."""
     client = connected()
     found = environments.named(client, name)
     operation = client.post(f"environments/{found['id']}/accept-credentials/", {})
-    return output.follow(client, operation, wait, timeout, f"{reference(found)} holds nothing back any more.")
+    return output.follow(client, operation, wait, timeout, f"{reference(found)} has nothing paused any more.")
 
 
 @app.command("promote")
 def promote(
     source: EnvironmentOrLinked = "",
-    to: Annotated[str, typer.Option(help="The environment that gets the images; by default the main one.")] = "",
+    to: Annotated[
+        str, typer.Option(metavar="ENVIRONMENT", help="The environment that gets the images; by default the main one.")
+    ] = "",
     dry_run: DryRun = False,
     wait: Wait = False,
     timeout: Timeout = 3600,
 ) -> int:
-    """Deploy the very images that run in one environment to the apps of the same names in another."""
+    """Deploy the exact images that run in one environment to the apps of the same names in another."""
     client = connected()
     tested = environments.named(client, source)
     project = tested["project"]["name"]
@@ -174,7 +176,7 @@ def set_cluster(name: EnvironmentName, cluster: completion.ClusterName) -> None:
 @app.command("remove")
 def remove(
     name: EnvironmentName,
-    confirm: Annotated[str, typer.Option(help="The environment's name, typed again, to delete its data.")] = "",
+    confirm: Annotated[str, typer.Option(help="The environment's name, to confirm that its data is deleted.")] = "",
     wait: WaitForEnd = False,
     timeout: Timeout = 3600,
 ) -> int:
@@ -193,8 +195,10 @@ def remove(
 @app.command("delete", hidden=True)
 @app.command("forget")
 def forget(name: EnvironmentName) -> None:
-    """Take an environment out of its project. Its services keep running."""
+    """Remove an environment from its project. Its services keep running."""
     client = connected()
     found = environments.named(client, name)
     client.call("DELETE", f"environments/{found['id']}/")
-    output.result(found, f"{reference(found)} is forgotten. Its services keep running in the {views.place(found)}.")
+    output.result(
+        found, f"{reference(found)} is removed from its project. Its services keep running in the {views.place(found)}."
+    )

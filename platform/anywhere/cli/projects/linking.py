@@ -39,7 +39,7 @@ def link(
 
 
 def unlink() -> None:
-    """End the link that applies in this folder."""
+    """Remove the link that applies in this folder."""
     known = folder_links.nearest()
     if known is None:
         output.result(None, "This folder is not linked.")

@@ -71,7 +71,7 @@ def turn_on(
         ),
     ] = None,
     limit: Annotated[int | None, typer.Option(help="How many previews may exist; further requests wait.")] = None,
-    hours: Annotated[int | None, typer.Option(help="Remove a preview so long after its last commit.")] = None,
+    hours: Annotated[int | None, typer.Option(help="Remove a preview this many hours after its last commit.")] = None,
     token_stdin: Annotated[
         bool, typer.Option("--token-stdin", help="Read a token that may set commit statuses from standard input.")
     ] = False,
@@ -128,7 +128,7 @@ def _settings(state: dict[str, Any]) -> str:
 
 @app.command("off")
 def turn_off(source: EnvironmentOrLinked = "") -> None:
-    """Make no more previews, and remove those that exist with their data. The settings are kept."""
+    """Turn previews off, and remove those that exist with their data. The settings are kept."""
     client = connected()
     found = environments.named(client, source)
     state = _save(client, found, {"enabled": False})
@@ -162,7 +162,7 @@ def manifest(source: EnvironmentOrLinked = "") -> None:
 def allow(
     source: EnvironmentName,
     number: Annotated[int, typer.Argument(help="The number of the pull request.")],
-    commit: Annotated[str, typer.Option(help="The commit that you have read, or its beginning.")],
+    commit: Annotated[str, typer.Option(help="The commit that you have reviewed, or a prefix of it.")],
     trusted: Annotated[bool, typer.Option("--trusted", help="Give it the secrets and data of other previews.")] = False,
 ) -> None:
     """Let one commit of a pull request from a fork or a bot run.

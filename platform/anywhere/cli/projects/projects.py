@@ -18,7 +18,7 @@ app = typer.Typer(no_args_is_help=True)
 
 @app.command("list")
 def list_projects() -> None:
-    """List the projects, and offer one for services that are bound to each other and have none."""
+    """List the projects, and suggest one for services that are bound to each other and have none."""
     client = connected()
     views.print_projects(client.pages(f"{client.org}projects/"))
     if not output.options.json:
@@ -44,9 +44,9 @@ def sample(
         bool, typer.Option("--remove", help="Remove it, with its cluster and all that is on it.")
     ] = False,
     wait: Annotated[bool, output.wait_option("Wait until it is done.")] = True,
-    timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 900,
+    timeout: Annotated[float, typer.Option(help="The maximum time to wait.")] = 900,
 ) -> int:
-    """Furnish a practice cluster with a simulated project: an app, its database, Kafka and a model."""
+    """Create the sample project on a practice cluster: a simulated app, database, streaming pipeline and model."""
     client = connected()
     address = f"{client.org}sample/"
     if remove:

@@ -23,7 +23,7 @@ def status(
 ) -> int:
     """Show the services and previews of the named or linked project; exits with 1 when one is failed or degraded.
 
-    Without a project it lists all in short. Administrators of the portal then get `anywhere admin status` instead.
+    Without a project it lists all projects. Administrators of the portal then get `anywhere admin status` instead.
     """
     client = connected()
     output.options.project, output.options.environment = project or (environment and name), environment

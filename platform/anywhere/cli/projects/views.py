@@ -78,7 +78,7 @@ def print_environment(environment: dict[str, Any]) -> None:
     output.table(("SERVICE", "PACKAGE", "HEALTH", "USES", "URL", "COMMIT", ""), rows, empty)
     for hold in environment["held"]:
         reason = f"it has its source's {', '.join(hold['credentials'])}" if hold["credentials"] else "it starts soon"
-        line = f"{hold['service']} holds back {', '.join(hold['work'])}: {reason}."
+        line = f"{hold['service']} has paused {', '.join(hold['work'])}: {reason}."
         output.out.print(line, style="yellow", soft_wrap=True)
     if any(hold["credentials"] for hold in environment["held"]):
         output.out.print(how_to_start(name), soft_wrap=True)
@@ -110,10 +110,14 @@ def print_previews(source: str, previews: dict[str, Any]) -> None:
         if one["state"] == "needs_permission":
             command = f"anywhere previews allow {source} {one['number']} --commit {one['commit']}"
             origin = "a fork" if one["is_fork"] else "a bot"
-            output.out.print(f"{one['number']} is from {origin}. Read its changes, then run: {command}", soft_wrap=True)
+            output.out.print(
+                f"{one['number']} is from {origin}. Review its changes, then run: {command}", soft_wrap=True
+            )
         if one["is_held"]:
             command = f"anywhere environments show {source.partition('/')[0]}/{one['environment']}"
-            output.out.print(f"{one['number']} holds work back. See why: {command}", style="yellow", soft_wrap=True)
+            output.out.print(
+                f"{one['number']} has paused workloads. See why: {command}", style="yellow", soft_wrap=True
+            )
 
 
 def print_notes(services: Sequence[dict[str, Any]]) -> None:

@@ -16,7 +16,7 @@ from anywhere.cli.lib.waiting import Timeout, Wait, WaitForEnd
 
 app = typer.Typer(no_args_is_help=True)
 Source = Annotated[
-    str, typer.Option("--from", help="The cluster of the copy to go by; by default the oldest.",
+    str, typer.Option("--from", metavar="CLUSTER", help="The cluster of the reference copy; by default the oldest.",
                       autocompletion=completion.clusters)
 ]  # fmt: skip
 Target = Annotated[str, typer.Option("--cluster", help="The cluster.", autocompletion=completion.clusters)]
@@ -66,7 +66,7 @@ def add(
     wait: Wait = False,
     timeout: Timeout = 900,
 ) -> int:
-    """Install a service on a further cluster, with the same version, values and secrets."""
+    """Install a service on another cluster, with the same version, values and secrets."""
     client = connected()
     service = _oldest(client, name, source, namespace)
     return output.follow(client, client.post(f"services/{service['id']}/copies/", {"cluster": cluster}), wait, timeout)
@@ -79,14 +79,16 @@ def change(
         list[str] | None, typer.Option("--cluster", help="Only on this cluster. Repeatable; gives the order.")
     ] = None,
     namespace: Namespace = "",
-    plan: Annotated[str, typer.Option(help="Another plan.")] = "",
-    version: Annotated[str, typer.Option(help="Another version.")] = "",
+    plan: Annotated[str, typer.Option(help="The new plan.")] = "",
+    version: Annotated[str, typer.Option(help="The new version.")] = "",
     files: Files = None,
     sets: Sets = None,
     strings: Strings = None,
     jsons: Jsons = None,
     set_files: SetFiles = None,
-    watch: Annotated[int, typer.Option(help="Seconds that each copy must stay healthy before the next one.")] = 60,
+    watch: Annotated[
+        int, typer.Option(metavar="SECONDS", help="How long each copy must stay healthy before the next one.")
+    ] = 60,
     wait: WaitForEnd = False,
     timeout: Timeout = 3600,
 ) -> int:
@@ -120,5 +122,5 @@ def continue_change(
 
 @app.command("undo")
 def undo(name: ServiceName, namespace: Namespace = "", wait: WaitForEnd = False, timeout: Timeout = 3600) -> int:
-    """Roll back the copies that have the last change, except those that were changed by hand since."""
+    """Roll back the copies that have the last change, except those that were changed manually since."""
     return _request("undo", name, namespace, wait, timeout)

@@ -34,7 +34,7 @@ def export(
     ] = "",
     namespace: Namespace = "",
 ) -> None:
-    """Print a service as a file for anywhere apply, or for another tool to take over the release. Secrets are left out.
+    """Print a service as a file for anywhere apply, or for another tool to manage the release. Secrets are left out.
 
     Only the file goes to standard output; related commands and notes go to standard error.
     """

@@ -21,7 +21,7 @@ Playbooks = Annotated[list[str] | None, typer.Option(metavar="PLAYBOOK", help="S
 
 @app.command("check")
 def check(name: ServiceName, cluster: ClusterOfService = "", namespace: Namespace = "") -> None:
-    """Compare a service with its release: what differs, who changed it and when, and what else needs a repair."""
+    """Detect drift from a service's release, with who changed it and when, and anything else that needs repair."""
     client = connected()
     _show(client.get(_address(client, name, cluster, namespace)), name)
 
@@ -35,7 +35,7 @@ def revert(
     wait: Wait = False,
     timeout: Timeout = 900,
 ) -> int:
-    """Revert differences. A change of a workload restarts its pods."""
+    """Revert drift. A change of a workload restarts its pods."""
     client = connected()
     operation = client.post(f"{_address(client, name, cluster, namespace)}revert/", {"differences": ids})
     return output.follow(client, operation, wait, timeout, f"{name} is repaired.")
@@ -50,7 +50,7 @@ def keep(
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
-    """Keep differences as they are: no policy reverts or reports them."""
+    """Accept drift: no policy reverts or reports it."""
     client = connected()
     body = {"differences": ids, "state": "open" if undo else "ignored" if any_value else "kept"}
     _show(client.post(f"{_address(client, name, cluster, namespace)}accept/", body), name)
@@ -60,7 +60,7 @@ def keep(
 def repair(
     name: ServiceName,
     playbook: Annotated[str, typer.Argument(help="crash_loop, failed_pods, lost_node or lost_member.")],
-    confirm: Annotated[str, typer.Option(help="The name of the silent node, which must be off.")] = "",
+    confirm: Annotated[str, typer.Option(help="The name of the unresponsive node, which must be off.")] = "",
     pod: Annotated[str, typer.Option(help="Repair only this pod.")] = "",
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
@@ -83,7 +83,7 @@ def set_modes(
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
-    """Let playbooks act, suggest or rest. Those that are not named keep their mode."""
+    """Set playbooks to act, to suggest or to off. The others keep their mode."""
     client = connected()
     path = policies.address(client, name, cluster, namespace)
     modes = {one: mode for mode, named in (("act", act), ("suggest", suggest), ("off", off)) for one in named or ()}
@@ -104,7 +104,7 @@ def _show(found: dict[str, Any], name: str) -> None:
         return
     lines = [_difference(one) for one in found["differences"]]
     lines += [f"{one['playbook']}: {one['text']}" for one in found["signs"]]
-    for line in lines + found["unchecked"] or [f"{name} is as its release applied it, and needs no repair."]:
+    for line in lines + found["unchecked"] or [f"{name} has no drift, and needs no repair."]:
         output.out.print(Text(line), soft_wrap=True)
 
 

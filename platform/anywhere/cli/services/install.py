@@ -29,12 +29,14 @@ def install(
         str,
         typer.Argument(help="The package or stack, as in anywhere catalog search.", autocompletion=completion.packages),
     ],
-    name: Annotated[str, typer.Argument(help="What to call the service; the services of a stack are named after it.")],
+    name: Annotated[
+        str, typer.Argument(help="The name of the new service; the services of a stack are named after it.")
+    ],
     cluster: Annotated[
         str, typer.Option(help="Without a project: needed when there are several.", autocompletion=completion.clusters)
     ] = "",
-    plan: Annotated[str, typer.Option(help="The plan; the recommended one when not given.")] = "",
-    version: Annotated[str, typer.Option(help="The version; the newest when not given.")] = "",
+    plan: Annotated[str, typer.Option(help="The plan; the recommended one by default.")] = "",
+    version: Annotated[str, typer.Option(help="The version; the newest by default.")] = "",
     namespace: Annotated[str, typer.Option(help="Without a project: by default one named like the service.")] = "",
     files: Files = None,
     sets: Sets = None,
@@ -42,7 +44,7 @@ def install(
     jsons: Jsons = None,
     set_files: SetFiles = None,
     bind: Binds = None,
-    without: Annotated[list[str] | None, typer.Option(help="A member of a stack to leave out.")] = None,
+    without: Annotated[list[str] | None, typer.Option(help="A member of a stack to omit.")] = None,
     hook_timeout: HookTimeout = 0,
     label: Annotated[list[str] | None, typer.Option(help="A label of the service, as name=value. Repeatable.")] = None,
     managed: Annotated[
@@ -52,7 +54,7 @@ def install(
     wait: Wait = False,
     timeout: Timeout = 900,
 ) -> int:
-    """Install a package or a stack. The values of a stack are by member: --set kafka.replicas=3."""
+    """Install a package or a stack. Prefix a stack's values with the member: --set kafka.replicas=3."""
     client = connected()
     found = package_to_install(client, package)
     _warn_if_deprecated(found, version)

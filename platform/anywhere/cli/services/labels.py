@@ -33,7 +33,7 @@ def read(texts: Iterable[str]) -> dict[str, str]:
 def label(
     name: ServiceName,
     changes: Annotated[
-        list[str] | None, typer.Argument(help="Each a label to set, team=payments, or to remove, team-.")
+        list[str] | None, typer.Argument(help="team=payments sets a label, and team- removes it.")
     ] = None,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",

@@ -17,16 +17,16 @@ from anywhere.cli.lib.waiting import Timeout, Wait
 
 def upgrade(
     name: ServiceName,
-    check: Annotated[bool, typer.Option("--check", help="Only name what blocks the upgrade.")] = False,
-    rollback: Annotated[bool, typer.Option("--rollback", help="Go back. Writes since the upgrade are lost.")] = False,
-    finish: Annotated[bool, typer.Option("--finish", help="Delete the data that is kept for --rollback.")] = False,
+    check: Annotated[bool, typer.Option("--check", help="Only list what blocks the upgrade.")] = False,
+    rollback: Annotated[bool, typer.Option("--rollback", help="Roll back. Writes since the upgrade are lost.")] = False,
+    finish: Annotated[bool, typer.Option("--finish", help="Delete the data that is retained for --rollback.")] = False,
     yes: Annotated[bool, typer.Option("--yes", help="Do not ask for confirmation.")] = False,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
     wait: Wait = False,
     timeout: Timeout = 3600,
 ) -> int:
-    """Upgrade the server to its next major version, with a check first and a way back."""
+    """Upgrade the server to its next major version, with a check first and the option to roll back."""
     if check + rollback + finish > 1:
         raise typer.BadParameter("Use only one of --check, --rollback and --finish.")
     client = connected()
@@ -40,7 +40,7 @@ def upgrade(
         target, warnings = change["target"], offer["warnings"]
         if finish:
             output.confirm(
-                f"Delete the data of {target}", f"The servers restart, and there is no way back to {target}."
+                f"Delete the data of {target}", f"The servers restart, and you cannot roll back to {target}."
             )
         elif rollback:
             output.confirm(f"Roll back to {target}", " ".join([change["loses"], *warnings]))

@@ -14,7 +14,7 @@ from anywhere.cli.lib.session import connected
 
 app = typer.Typer(no_args_is_help=True)
 PolicyId = Annotated[str, typer.Argument(help="The policy's id as `anywhere policies list` shows it, or its kind.")]
-Component = Annotated[str, typer.Option(help="Which part to scale, if the service has several.")]
+Component = Annotated[str, typer.Option(help="The component to scale, if the service has several.")]
 WholeCluster = Annotated[str, typer.Option("--cluster", help="Only on this cluster, not in the whole organization.")]
 ID_LENGTH = 8
 ACTIONS = ("scale", "suspend", "resume")
@@ -59,10 +59,12 @@ def history(name: ServiceName, cluster: ClusterOfService = "", namespace: Namesp
 @app.command("schedule")
 def schedule(
     name: ServiceName,
-    action: Annotated[str, typer.Argument(help="scale, suspend, resume, or the package's upkeep, such as repair.")],
+    action: Annotated[str, typer.Argument(help="scale, suspend, resume, or a maintenance task, such as repair.")],
     cron: Annotated[
         str,
-        typer.Argument(help='When, such as "0 8 * * 1-5" for 08:00 on weekdays. Upkeep also takes off and default.'),
+        typer.Argument(
+            help='When, such as "0 8 * * 1-5" for 08:00 on weekdays. Maintenance also takes off and default.'
+        ),
     ],
     replicas: Annotated[int | None, typer.Option(help="The number to scale to.")] = None,
     component: Component = "",
@@ -71,7 +73,7 @@ def schedule(
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
-    """Scale, suspend or resume a service at set times, or change when its upkeep runs."""
+    """Scale, suspend or resume a service at set times, or change when its scheduled maintenance runs."""
     client = connected()
     zone = time_zone or times.own_time_zone() or "UTC"
     path = address(client, name, cluster, namespace)
@@ -93,16 +95,16 @@ def schedule(
 @app.command("autoscale")
 def autoscale(
     name: ServiceName,
-    minimum: Annotated[int, typer.Option("--min", help="The fewest replicas.")],
-    maximum: Annotated[int, typer.Option("--max", help="The most replicas.")],
-    metric: Annotated[str, typer.Option(help="cpu, memory, or the id of one of the package's plots.")] = "cpu",
+    minimum: Annotated[int, typer.Option("--min", help="The minimum number of replicas.")],
+    maximum: Annotated[int, typer.Option("--max", help="The maximum number of replicas.")],
+    metric: Annotated[str, typer.Option(help="cpu, memory, or the id of one of the package's panels.")] = "cpu",
     target: Annotated[float, typer.Option(help="The load of one replica; for cpu and memory in percent.")] = 70,
     down_after: Annotated[int, typer.Option(help="Minutes of lower load before it scales down.")] = 10,
     component: Component = "",
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
-    """Scale a service by its load, within bounds. This replaces the component's earlier setting."""
+    """Autoscale a service by its load, within bounds. This replaces the component's earlier setting."""
     client = connected()
     spec = {"component": component, "minimum": minimum, "maximum": maximum, "metric": metric, "target": target}
     spec["down_after_minutes"] = down_after
@@ -112,8 +114,8 @@ def autoscale(
 @app.command("grow-disk")
 def grow_disk(
     name: ServiceName,
-    limit: Annotated[str, typer.Option(help="The largest size, such as 100Gi.")],
-    percent: Annotated[int, typer.Option(help="How full a volume is when it grows.")] = 85,
+    limit: Annotated[str, typer.Option(metavar="SIZE", help="The maximum size, such as 100Gi.")],
+    percent: Annotated[int, typer.Option(help="The usage at which a volume is expanded.")] = 85,
     path: Annotated[str, typer.Option(help="The value that sets the size, if the service has several.")] = "",
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
@@ -152,7 +154,7 @@ def _add_or_change(client: Client, path: str, kind: str, spec: dict[str, Any], k
 
 @app.command("remove")
 def remove(name: ServiceName, policy: PolicyId, cluster: ClusterOfService = "", namespace: Namespace = "") -> None:
-    """Remove a policy. The service keeps its present size."""
+    """Remove a policy. The service keeps its current size."""
     client = connected()
     chosen = _policy(client, address(client, name, cluster, namespace), policy)
     client.call("DELETE", f"policies/{chosen['id']}/")
@@ -163,14 +165,14 @@ def remove(name: ServiceName, policy: PolicyId, cluster: ClusterOfService = "", 
 def continue_policy(
     name: ServiceName, policy: PolicyId, cluster: ClusterOfService = "", namespace: Namespace = ""
 ) -> None:
-    """Let a policy act again after it has stopped, or while it leaves a person's choice alone."""
+    """Resume a policy that has stopped, or that is on hold after a manual change."""
     client = connected()
     show(client.post(f"policies/{_policy(client, address(client, name, cluster, namespace), policy)['id']}/continue/"))
 
 
 @app.command("pause")
 def pause_all(
-    paused: Annotated[bool | None, typer.Option("--on/--off", help="Pause all policies, or let them continue.")] = None,
+    paused: Annotated[bool | None, typer.Option("--on/--off", help="Pause all policies, or resume them.")] = None,
     cluster: WholeCluster = "",
 ) -> None:
     """Pause all policies of the organization or of a cluster. Without --on or --off, show whether they are paused."""
@@ -201,7 +203,7 @@ def _policy(client: Client, path: str, text: str) -> Any:
     if not found:
         raise errors.not_found("policy", text)
     if len(found) > 1:
-        raise errors.ambiguous("policy", [one["id"][:ID_LENGTH] for one in found], "Name it by its id.")
+        raise errors.ambiguous("policy", [one["id"][:ID_LENGTH] for one in found], "Specify its ID.")
     return found[0]
 
 

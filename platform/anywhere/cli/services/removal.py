@@ -17,7 +17,7 @@ def show(removal: dict[str, Any], delete_data: bool) -> None:
     data = [(item, delete_data) for item in removal["data"]]
     listed = [(item, True) for item in removal["deleted"]] + data + [(item, False) for item in removal["kept"]]
     rows = [
-        (Text("delete", "red") if goes else Text("keep", "green"), item["kind"], item["name"], item["size"] or "",
+        (Text("delete", "red") if goes else Text("retain", "green"), item["kind"], item["name"], item["size"] or "",
          output.age(item["made_at"]), item["note"])
         for item, goes in listed
     ]  # fmt: skip

@@ -45,15 +45,15 @@ Cluster = Annotated[
 def list_services(
     cluster: Cluster = "",
     namespace: Namespace = "",
-    package: Annotated[str, typer.Option(help="Only of this package.")] = "",
+    package: Annotated[str, typer.Option(help="Filter by package.")] = "",
     verdict: Annotated[
         str, typer.Option("--health", "--verdict", metavar="STATUS", help="Filter by health status, such as failed.")
     ] = "",
     label: Annotated[
-        list[str] | None, typer.Option(help="Only with this label: name=value, or a name for any value. Repeatable.")
+        list[str] | None, typer.Option(help="Filter by label: KEY=VALUE, or KEY for any value. Repeatable.")
     ] = None,
     state: Annotated[str, typer.Option(help="present, uninstalled or all.")] = "present",
-    everywhere: Annotated[bool, typer.Option("--all", help="Of all environments, also in a linked folder.")] = False,
+    everywhere: Annotated[bool, typer.Option("--all", help="List all environments, even in a linked folder.")] = False,
 ) -> None:
     """List the services."""
     client = connected()
@@ -70,7 +70,7 @@ def list_services(
          output.verdict(s), output.age(s["health"]["since"]), s["health"]["reason"])
         for s in found
     ]  # fmt: skip
-    output.table(("NAME", "PACKAGE", "VERSION", "CLUSTER", "NAMESPACE", "HEALTH", "FOR", ""), rows,
+    output.table(("NAME", "PACKAGE", "VERSION", "CLUSTER", "NAMESPACE", "HEALTH", "SINCE", ""), rows,
                  "No services yet. Find one: anywhere catalog search")  # fmt: skip
 
 
@@ -150,8 +150,8 @@ def change(
     name: ServiceName,
     cluster: Cluster = "",
     namespace: Namespace = "",
-    plan: Annotated[str, typer.Option(help="Another plan.")] = "",
-    version: Annotated[str, typer.Option(help="Another version.")] = "",
+    plan: Annotated[str, typer.Option(help="The new plan.")] = "",
+    version: Annotated[str, typer.Option(help="The new version.")] = "",
     files: Files = None,
     sets: Sets = None,
     plan_size: Annotated[
@@ -164,7 +164,7 @@ def change(
     bind: Binds = None,
     hook_timeout: HookTimeout = 0,
     use_cluster_settings: Annotated[
-        bool, typer.Option("--use-cluster-settings", help="Take the cluster's current mirrors and SELinux setting.")
+        bool, typer.Option("--use-cluster-settings", help="Use the cluster's current mirrors and SELinux setting.")
     ] = False,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what would change.")] = False,
     wait: Wait = False,
@@ -253,14 +253,14 @@ def share(
     issuer: Annotated[str, typer.Option(help="The issuer of cert-manager that issues the certificate.")] = "",
     tls_secret: Annotated[str, typer.Option(help="The Secret of the namespace that has the certificate.")] = "",
     gateway: Annotated[str, typer.Option(help="The Gateway that routes to it, as namespace/name, or: ingress.")] = "",
-    stop: Annotated[bool, typer.Option("--stop", help="Do not share it any more.")] = False,
+    stop: Annotated[bool, typer.Option("--stop", help="Remove the domain.")] = False,
     cluster: Cluster = "",
     namespace: Namespace = "",
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what would change.")] = False,
     wait: Wait = False,
     timeout: Timeout = 900,
 ) -> int:
-    """Share a service under a domain. Without one, show the domain it has and the DNS records to create."""
+    """Expose a service on a domain. Without one, show the domain it has and the DNS records to create."""
     client = connected()
     service = client.service(name, cluster, namespace)
     address = f"services/{service['id']}/"
@@ -280,7 +280,7 @@ def retry(
     recreate_jobs: Annotated[
         bool, typer.Option("--recreate-jobs", help="Delete finished jobs that cannot be changed, and recreate them.")
     ] = False,
-    skip_hooks: Annotated[bool, typer.Option("--skip-hooks", help="Run no hook of the chart this time.")] = False,
+    skip_hooks: Annotated[bool, typer.Option("--skip-hooks", help="Skip the chart's hooks this time.")] = False,
     skip_backup: Annotated[bool, typer.Option("--skip-backup", help="Upgrade without taking a backup first.")] = False,
     hook_timeout: HookTimeout = 0,
     cluster: Cluster = "",
@@ -309,7 +309,7 @@ def restart(
 
 @app.command("probe")
 def probe(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "", timeout: Timeout = 600) -> int:
-    """Ask a service as a client would: log in, write and read, or request its page."""
+    """Probe a service as a client: log in, write and read, or request its web UI."""
     client = connected()
     service = client.service(name, cluster, namespace)
     return output.follow(client, client.post(f"services/{service['id']}/probe/"), True, timeout)
@@ -381,15 +381,13 @@ def _procedures(name: str, offered: list[dict[str, Any]], off: dict[str, list[st
     else:
         rows = [(one["name"], one["title"], one["summary"], one["danger"]) for one in offered]
         output.table(
-            ("NAME", "WHAT", "", "TAKE CARE"),
+            ("NAME", "TITLE", "", "WARNING"),
             rows,
             f"{name} has no procedure that can be run now.",
         )
         for procedure, settings in off.items():
             sets = shlex.join(word for one in settings for word in ("--set", one))
-            hint = (
-                f"{procedure} is switched off. To switch it on: anywhere services change {name}{output.here()} {sets}"
-            )
+            hint = f"{procedure} is disabled. To enable it: anywhere services change {name}{output.here()} {sets}"
             output.out.print(Text(hint), soft_wrap=True)
     return DONE
 
@@ -408,7 +406,7 @@ def pods(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") ->
          n["zone"], n["problem"])
         for n in found
     ]  # fmt: skip
-    columns = ("POD", "KIND", "STATE", "ROLE", "BEHIND", "ON", "ZONE", "")
+    columns = ("POD", "KIND", "STATE", "ROLE", "LAG", "NODE", "ZONE", "")
     output.table(columns, rows, "Its package does not describe its pods.")
 
 
@@ -418,14 +416,14 @@ def _lag_text(lag: dict[str, Any] | None) -> str:
 
 @app.command("events")
 def events(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "") -> None:
-    """Show what happened to a service, newest first."""
+    """Show the events of a service, newest first."""
     client = connected()
     found = client.get(f"services/{client.service(name, cluster, namespace)['id']}/events/")["results"]
     if output.options.json:
         output.document(found)
         return
     rows = [(output.age(e["at"]), e["kind"], e["reason"], e["object"], e["message"]) for e in found]
-    output.table(("AGO", "KIND", "REASON", "OF", "WHAT"), rows, "Nothing has happened yet.")
+    output.table(("AGE", "KIND", "REASON", "OBJECT", "MESSAGE"), rows, "There are no events.")
 
 
 @app.command("history")
@@ -440,7 +438,9 @@ def history(name: ServiceName, cluster: Cluster = "", namespace: Namespace = "")
         (r["revision"], r["status"], r["server_version"], r["version"], r["plan"], output.age(r["at"]), r["summary"])
         for r in found
     ]
-    output.table(("REVISION", "STATUS", "VERSION", "PACKAGE", "PLAN", "AGE", "WHAT"), rows, "It has no revisions yet.")
+    output.table(
+        ("REVISION", "STATUS", "VERSION", "PACKAGE", "PLAN", "AGE", "CHANGE"), rows, "It has no revisions yet."
+    )
 
 
 @app.command("uninstall", hidden=True)
@@ -451,22 +451,22 @@ def uninstall(
     namespace: Namespace = "",
     delete_data: Annotated[bool, typer.Option("--delete-data", help="Delete its volumes too, permanently.")] = False,
     delete_data_later: undo.DeleteDataLater = False,
-    confirm: Annotated[str, typer.Option(help="The service's name, typed again, to delete its data.")] = "",
+    confirm: Annotated[str, typer.Option(help="The service's name, to confirm that its data is deleted.")] = "",
     force: Annotated[bool, typer.Option("--force", help="Even if other services are bound to it.")] = False,
     forget: Annotated[
-        bool, typer.Option("--forget", help="Only remove the entry; leave everything in the cluster.")
+        bool, typer.Option("--forget", help="Only remove it from the portal; leave everything in the cluster.")
     ] = False,
     skip_hooks: Annotated[
-        bool, typer.Option("--skip-hooks", help="Run no hook of the chart: what it would save or clean up is not done.")
+        bool, typer.Option("--skip-hooks", help="Skip the chart's hooks, and whatever they would save or clean up.")
     ] = False,
     skip_backup: Annotated[
         bool, typer.Option("--skip-backup", help="Delete the data without taking a backup first.")
     ] = False,
-    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what would be deleted and kept.")] = False,
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what would be deleted and retained.")] = False,
     wait: WaitForEnd = False,
     timeout: Timeout = 900,
 ) -> int:
-    """Uninstall a service or a stack; volumes are kept unless you say otherwise. What goes is listed first."""
+    """Uninstall a service or a stack; by default its volumes are retained. It first lists what is deleted."""
     client = connected()
     found = client.namesakes("service", name, cluster, namespace)
     takes_stacks = context.parent is context.find_root()  # as `install` does, unlike `services uninstall`

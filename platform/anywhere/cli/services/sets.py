@@ -18,7 +18,9 @@ Paths = Annotated[
     list[str], typer.Option("--file", "-f", help="A YAML file, a folder of them, or - for standard input. Repeatable.")
 ]
 Name = Annotated[str, typer.Option(help="The set's name, if no document gives it.")]
-Prune = Annotated[bool, typer.Option("--prune", help="Uninstall what the set created and no file has; data is kept.")]
+Prune = Annotated[
+    bool, typer.Option("--prune", help="Uninstall what the set created and no file has; data is retained.")
+]
 AllowEmpty = Annotated[bool, typer.Option("--allow-empty", help="Prune even if the files have no service.")]
 TakeOver = Annotated[bool, typer.Option("--take-over", help="Adopt services that belong to another set.")]
 ACTIONS = {
@@ -27,7 +29,7 @@ ACTIONS = {
     "retry": ("~", "yellow", "to apply again"),
     "wait": ("~", "cyan", "in progress"),
     "adopt": ("=", "cyan", "to adopt"),
-    "prune": ("-", "red", "to uninstall (data is kept)"),
+    "prune": ("-", "red", "to uninstall (data is retained)"),
     "release": ("=", "cyan", "to release (keeps running)"),
     "keep": ("?", "dim", "in no file (kept)"),
     "none": (" ", "", "unchanged"),
@@ -41,7 +43,7 @@ def apply(
     allow_empty: AllowEmpty = False,
     take_over: TakeOver = False,
     wait: Annotated[bool, output.wait_option("Wait until all are ready, and show the progress.")] = False,
-    timeout: Annotated[float, typer.Option(help="Seconds to wait at most.")] = 3600,
+    timeout: Annotated[float, typer.Option(help="The maximum time to wait.")] = 3600,
 ) -> int:
     """Make services, apps and stacks match YAML files. Nothing changes when one of the documents is refused."""
     client = connected()

@@ -32,7 +32,7 @@ def show(connection: dict[str, Any]) -> int:
     if output.options.json:
         output.document(domain)
     elif domain is None or not domain["host"]:
-        output.out.print("It has no domain." if domain else "Its package cannot be shared under a domain.")
+        output.out.print("It has no domain." if domain else "Its package cannot be exposed on a domain.")
     else:
         urls = [one["url"] for one in connection["endpoints"] if one["host"] == domain["host"] and one["url"]]
         output.out.print(Text(next(iter(urls), domain["host"])), soft_wrap=True)

@@ -20,7 +20,7 @@ RESOURCES = {"cpu": ("CPU", "cores"), "memory": ("Memory", "bytes")}
 
 def right_size(
     name: ServiceName,
-    apply: Annotated[bool, typer.Option("--apply", help="Change the service as advised.")] = False,
+    apply: Annotated[bool, typer.Option("--apply", help="Apply the recommendation.")] = False,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what applying it would change.")] = False,
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
@@ -42,7 +42,9 @@ def right_size(
     if output.options.json:
         output.document(advice)
     elif advice["results"]:
-        output.out.print("Apply it with --apply; the pods restart." if advice["values"] else "No change is advised.")
+        output.out.print(
+            "Apply it with --apply; the pods restart." if advice["values"] else "No change is recommended."
+        )
     return FAILED if advice["state"] == "unreachable" else DONE
 
 
@@ -55,4 +57,4 @@ def _print(advice: dict[str, Any]) -> None:
         for title, unit in [RESOURCES[one["resource"]]]
     ]  # fmt: skip
     if rows:
-        output.table(("VALUE", "CONTAINERS", "RESOURCE", "REQUESTED", "USED", "ADVISED", ""), rows, "")
+        output.table(("VALUE", "CONTAINERS", "RESOURCE", "REQUESTED", "USED", "RECOMMENDED", ""), rows, "")

@@ -76,7 +76,7 @@ def change(
     name: StackName,
     cluster: Cluster = "",
     namespace: Namespace = "",
-    plan: Annotated[str, typer.Option(help="Another plan, for all its services.")] = "",
+    plan: Annotated[str, typer.Option(help="The new plan, for all its services.")] = "",
     files: Files = None,
     sets: Sets = None,
     strings: Strings = None,
@@ -89,7 +89,7 @@ def change(
     wait: Wait = False,
     timeout: Timeout = 1800,
 ) -> int:
-    """Change the services of a stack as one. Values are by member: --set kafka.replicas=3; null is the default."""
+    """Change a stack's services together. Prefix values with the member: --set kafka.replicas=3; null resets one."""
     client = connected()
     stack = client.stack(name, cluster, namespace)
     body: dict[str, Any] = {"plan": plan, "sizes": "plan" if plan_size else "keep"} if plan else {}
@@ -108,7 +108,7 @@ def change(
 @app.command("scale")
 def scale(
     name: StackName,
-    member: Annotated[str, typer.Argument(help="Which service, as the stack calls it.")],
+    member: Annotated[str, typer.Argument(help="The member's name in the stack.")],
     replicas: int,
     cluster: Cluster = "",
     namespace: Namespace = "",
@@ -144,12 +144,12 @@ def uninstall(
         bool, typer.Option("--delete-data", help="Delete all its volumes too, permanently.")
     ] = False,
     delete_data_later: undo.DeleteDataLater = False,
-    confirm: Annotated[str, typer.Option(help="The stack's name, typed again, to delete its data.")] = "",
-    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what would be deleted and kept.")] = False,
+    confirm: Annotated[str, typer.Option(help="The stack's name, to confirm that its data is deleted.")] = "",
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what would be deleted and retained.")] = False,
     wait: WaitForEnd = False,
     timeout: Timeout = 1800,
 ) -> int:
-    """Uninstall all services of a stack; their volumes are kept unless you say otherwise."""
+    """Uninstall all services of a stack; by default their volumes are retained."""
     client = connected()
     stack = client.stack(name, cluster, namespace)
     if dry_run or not (output.options.json or _is_protected(client, stack)):

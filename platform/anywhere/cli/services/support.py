@@ -25,7 +25,7 @@ def ask(
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
-    """Let the provider see the status and events of a service for a while."""
+    """Let the provider see the status and events of a service for a limited time."""
     client = connected()
     address = f"services/{client.service(name, cluster, namespace)['id']}/support/"
     made = client.post(address, {"text": message, "hours": hours, "shows_logs": logs})

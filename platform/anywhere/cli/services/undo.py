@@ -28,7 +28,7 @@ def deleted(cluster: ClusterOfService = "", namespace: Namespace = "") -> None:
         return
     rows = [
         (s["name"], s["package"]["title"], s["cluster"]["name"], s["namespace"], s["restorable_until"][:10],
-         "is deleted" if s["delete_data_at"] else "is kept")
+         "is deleted" if s["delete_data_at"] else "is retained")
         for s in found
     ]  # fmt: skip
     columns = ("NAME", "PACKAGE", "CLUSTER", "NAMESPACE", "RESTORE UNTIL", "THEN ITS DATA")
@@ -71,7 +71,7 @@ def restore_stack(
 
 def delete_data(
     name: str,
-    confirm: Annotated[str, typer.Option(help="The service's name, typed again.")],
+    confirm: Annotated[str, typer.Option(help="The service's name, to confirm.")],
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
     wait: WaitForEnd = False,

@@ -49,7 +49,7 @@ def updates(
     level: Annotated[
         Level | None, typer.Option(help="Install patch or minor versions, those that are rolled out, or none.")
     ] = None,
-    watch: Annotated[str, typer.Option(help="How long a patch or minor update is watched; at first 15m.")] = "",
+    watch: Annotated[str, typer.Option(help="How long a patch or minor update is watched; initially 15m.")] = "",
     cluster: ClusterOfService = "",
     namespace: Namespace = "",
 ) -> None:
@@ -90,7 +90,7 @@ def _hours_text(hours: dict[str, Any] | None) -> str:
 
 def _managed_text(managed: dict[str, Any]) -> str:
     if managed["needs_approval"]:
-        return f"{managed['provider']} manages it. Rollouts skip it, because each update needs a second person."
+        return f"{managed['provider']} manages it. Rollouts skip it, because each update needs approval."
     when = _hours_text(managed["window"])
     return f"{managed['provider']} manages it, and installs the versions that it rolls out{when}."
 
@@ -109,7 +109,9 @@ def _updates_text(found: dict[str, Any]) -> str:
 def _policy_lines(found: dict[str, Any]) -> list[str]:
     if not (policy := found.get("policy")):
         return []
-    backup = f"A backup comes first: {found['backup']}" if found["backup"] else "No backup is taken before an update."
+    backup = (
+        f"A backup is taken first: {found['backup']}" if found["backup"] else "No backup is taken before an update."
+    )
     windows = [f"The next window opens {times.local(at, '%a %Y-%m-%d %H:%M')}." for at in policy["next_runs"]]
     return [backup] if policy["stopped_at"] else [backup, *filter(None, [policy["note"]]), *windows]
 

@@ -76,7 +76,7 @@ def list_prices(package: PackageName) -> None:
         for p in found
     ]
     head = ("PLAN", "CURRENCY", "HOUR", "CPU HOUR", "GIB HOUR", "GIB OF STORAGE A MONTH", "SINCE (UTC)", "ID")
-    output.table((*head, "AS A RISE FROM"), rows, f"{package} has no price.")
+    output.table((*head, "INCREASE APPLIES FROM"), rows, f"{package} has no price.")
 
 
 PARTS = ("per_hour", "per_cpu_hour", "per_memory_hour", "per_storage_month")
@@ -93,13 +93,15 @@ def set_price(
     per_storage_month: Annotated[str, typer.Option(help="Per GiB of volumes per month (730 hours).")] = "0",
     since: Annotated[str, typer.Option(help="Start time, such as 2027-01-01T00:00Z; now by default.")] = "",
 ) -> None:
-    """Set what a plan costs from now on or later. A rise reaches existing services after 30 days of notice."""
+    """Set what a plan costs from now on or later. An increase applies to existing services after 30 days' notice."""
     body = {"plan": plan, "currency": currency, "since": since or None}
     amounts = dict(zip(PARTS, (per_hour, per_cpu_hour, per_memory_hour, per_storage_month), strict=True))
     found = connected().post(_address(package), body | amounts)
     sentence = f"The price takes effect at {_minute(found['since'])} UTC."
     if (notice := found.get("notice_until")) and notice != found["since"]:
-        sentence += f" If it is a rise, existing services pay it from {_minute(notice)} UTC, and their organizations"
+        sentence += (
+            f" If it is an increase, existing services pay it from {_minute(notice)} UTC, and their organizations"
+        )
         sentence += " get an alert now."
     output.result(found, sentence)
 
