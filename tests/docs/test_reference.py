@@ -96,7 +96,7 @@ def conformance_row(file):
 
 
 def test_the_conformance_figures_are_those_of_the_saved_results():
-    section = (REFERENCE / "measurements.md").read_text().partition("## The conformance suite")[2].partition("\n## ")[0]
+    section = (REFERENCE / "measurements.md").read_text().partition("## Conformance tests")[2].partition("\n## ")[0]
     _, _, *rows = re.findall(r"^\|.*", section, re.M)
     assert sorted(rows) == sorted(map(conformance_row, (ROOT / "helm-charts").glob("*/conformance.json")))
 
