@@ -15,7 +15,7 @@ INTRODUCTION = """\
 # What is managed
 
 The table shows what each bundled engine declares. Its page in the catalogue and `anywhere catalog show NAME` say the
-same, and also what the [conformance suite](../how-to/verify-a-cluster.md) has tested.
+same, and also what the [conformance tests](../how-to/verify-a-cluster.md) have verified.
 `make schema` writes this page from the packages.
 """
 
