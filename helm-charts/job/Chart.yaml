@@ -2,7 +2,7 @@ apiVersion: v2
 name: job
 description: A program from an image, run once or on a schedule, on one worker or several.
 type: application
-version: 1.4.0
+version: 1.4.1
 kubeVersion: ">=1.29.0-0"
 dependencies:
   - name: common

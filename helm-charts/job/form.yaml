@@ -6,7 +6,7 @@ properties:
     use: image
     properties:
       registry: {form: &withoutSource {group: Basics, showIf: {path: source.git.url, equals: ""}}}
-      repository: {description: "Instead of a repository: its path in the registry, without the tag.", form: *withoutSource}
+      repository: {description: "An image to run instead of building a repository: its path in the registry, without the tag.", form: *withoutSource}
       tag:
         description: A fixed version of the image.
         pattern: ^[A-Za-z0-9_][A-Za-z0-9._-]{0,127}$
@@ -14,7 +14,7 @@ properties:
   command:
     type: string
     title: Command
-    description: "A shell script, such as python train.py. Empty: job of the Procfile, else the image's own command."
+    description: "A shell script, such as python train.py. If empty, the Procfile's job process is used, or else the image's command."
     maxLength: 30000
     pattern: "^[^\\x00]*$"
     words: a text without NUL characters
@@ -38,7 +38,7 @@ properties:
   timeoutSeconds:
     type: integer
     title: Time limit
-    description: "For all attempts of a run together. 0: no limit."
+    description: "The limit for all attempts of a run together. 0: no limit."
     minimum: 0
     maximum: 2592000
     form: {group: Basics, unit: seconds}
@@ -48,7 +48,7 @@ properties:
   workers:
     type: integer
     title: Workers
-    description: Pods that run the command together. torchrun and TensorFlow find the others by themselves.
+    description: Pods that run the command together. torchrun and TensorFlow discover the other workers automatically.
     minimum: 1
     maximum: 50
     form: {group: Size}
@@ -58,7 +58,7 @@ properties:
       disk:
         type: string
         title: Disk
-        description: "Request and limit of the temporary files of each pod. Empty: no request. GKE Autopilot then allows 1Gi."
+        description: "The ephemeral storage request and limit of each pod. Empty: no request. GKE Autopilot then allows 1Gi."
         pattern: ^$|^[1-9][0-9]{0,5}(Mi|Gi|Ti)$
         words: an amount with the unit Mi, Gi or Ti, such as 10Gi
         form: {group: Size, widget: quantity, level: advanced, unit: GiB}
@@ -69,21 +69,21 @@ properties:
       count:
         type: integer
         title: GPUs
-        description: Of each worker.
+        description: The number of GPUs for each worker.
         minimum: 0
         maximum: 16
         form: {group: Size}
       resource:
         type: string
         title: GPU resource
-        description: As the device plugin names it. A taint of this name is tolerated.
+        description: The resource name that the device plugin advertises. A taint of this name is tolerated.
         pattern: ^[a-z0-9][a-z0-9.-]{0,100}/[A-Za-z0-9][A-Za-z0-9._-]{0,62}$
         words: the name of an extended resource, such as amd.com/gpu
         form: &withGpus {group: Size, level: advanced, showIf: {path: gpu.count, above: 0}}
       runtimeClass:
         type: string
         title: Runtime class
-        description: "Where the cluster needs one for GPUs, as k3s needs nvidia."
+        description: "Set this if the cluster needs a RuntimeClass for GPUs, such as nvidia on k3s."
         pattern: &name ^$|^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
         words: &nameWords "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
         form: *withGpus
@@ -101,14 +101,14 @@ properties:
       claim:
         type: string
         title: Volume
-        description: An existing claim of the namespace, mounted at /data. Several workers need ReadWriteMany.
+        description: An existing PersistentVolumeClaim in the namespace, mounted at /data. Several workers need ReadWriteMany.
         pattern: *name
         words: *nameWords
         form: {group: Storage}
   user:
     type: integer
     title: User ID
-    description: "0: that of the Dockerfile that was built, else 1000. The program never runs as root."
+    description: "With 0, the user of the built Dockerfile is used, or else 1000. The program never runs as root."
     minimum: 0
     maximum: 2147483647
     form: {group: Security, level: advanced}

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Job
-summary: Your program, run once or on a schedule.
+summary: Batch and cron jobs from git or an image.
 category: compute
 rank: 60
 keywords: [job, cron, batch, schedule, script, training, pytorch, tensorflow, gpu]
@@ -9,7 +9,7 @@ links:
   - {title: Documentation, url: "https://kubernetes.io/docs/concepts/workloads/controllers/job/"}
 maintainer: Anywhere
 plans:
-  - {name: small, title: Small, summary: "A tenth of a core and 512 MiB of memory. For scripts.", values: plans/small.yaml, recommended: true}
+  - {name: small, title: Small, summary: "0.1 cores and 512 MiB of memory. For scripts.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "One core and 4 GiB of memory for each worker. For small models.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "8 cores and 32 GiB of memory for each worker.", values: plans/large.yaml}
 requires: {kubernetes: ">=1.29.0-0"}
@@ -21,7 +21,7 @@ creates:
 guards:
   - path: fullnameOverride
     rule: no-change
-    reason: Under another name it is another job.
+    reason: Renaming it would create a different job.
     way: Install under the other name.
 costs:
   - {unit: cpu, path: resources.cpu, times: workers}

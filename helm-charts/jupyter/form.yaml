@@ -9,7 +9,7 @@ properties:
   replicas:
     type: integer
     title: Running
-    description: "1: runs. 0: stopped; the volume and the token stay."
+    description: "1 runs the server. 0 stops it and retains the volume and the token."
     enum: [0, 1]
     form: {group: Size}
   auth:
@@ -69,7 +69,7 @@ properties:
             form: {group: Basics, widget: secretRef, level: advanced, showIf: {path: source.git.url, not: ""}, keepIfSet: true}
       build:
         type: boolean
-        title: Build its environment
+        title: Build an image from the repository
         description: From requirements.txt, environment.yml, runtime.txt, apt.txt and postBuild, as on Binder. Needs a registry.
         form: {group: Basics, showIf: {path: source.git.url, not: ""}}
       archive:
@@ -164,7 +164,7 @@ properties:
       connected:
         type: boolean
         title: Include connected kernels
-        description: "False: a kernel keeps running while its notebook is open in a browser."
+        description: "When off, a kernel keeps running while its notebook is open in a browser."
         form: {group: Size, level: advanced, showIf: {path: idle.kernelSeconds, above: 0}}
       terminalSeconds:
         type: integer
@@ -193,7 +193,7 @@ properties:
   persistence:
     use: persistence
     properties:
-      size: {description: "Of the home folder. It can be expanded later if the storage class allows it; it cannot shrink."}
+      size: {description: "The size of the home folder. It can be expanded later if the storage class allows it; it cannot shrink."}
   service:
     use: service
   ingress:

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: JupyterLab
-summary: Notebooks in the browser that keep their files.
+summary: Notebooks with persistent storage.
 category: compute
 rank: 70
 keywords: [jupyter, notebook, binder, python, pyspark, lab, data science, machine learning, ml, ai]
@@ -11,7 +11,7 @@ links:
   - {title: Image, url: "https://quay.io/repository/jupyter/minimal-notebook"}
 maintainer: Anywhere
 plans:
-  - {name: small, title: Small, summary: "A tenth of a core, 1 GiB of memory, 5 GiB of disk. For trying things out.", values: plans/small.yaml, recommended: true}
+  - {name: small, title: Small, summary: "0.1 cores, 1 GiB of memory, 5 GiB of disk. For evaluation.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "One core, 4 GiB of memory, 20 GiB of disk. For daily work.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "4 cores, 32 GiB of memory, 200 GiB of disk. For large data in memory.", values: plans/large.yaml}
 requires:
@@ -22,7 +22,7 @@ requires:
       text: Its server listens only on IPv4.
 creates:
   - 1 StatefulSet with one pod
-  - 1 volume with the home folder, which is kept when the service is uninstalled
+  - 1 volume with the home folder, which is retained when the service is uninstalled
   - 2 Services, one for browsers and a headless one
   - 2 Secrets, one with the token and one for applications to bind to
   - 1 ConfigMap, 1 PodDisruptionBudget, 1 NetworkPolicy and, if enabled, 1 Ingress
@@ -51,11 +51,11 @@ guards:
     way: Install with the other storage class under another name and copy the files.
   - path: fullnameOverride
     rule: no-change
-    reason: Under another name the files would not be found.
+    reason: A renamed service would not find its files.
     way: Install under the other name and copy the files.
   - path: clusterDomain
     rule: no-change
-    reason: Clients know the server by its current address.
+    reason: Clients connect to the server's current address.
     way: Install again with the other domain and copy the files.
 nodes:
   - {component: server, title: Notebook server, workload: "{fullname}", container: jupyter, role: {command: [python, /etc/anywhere/role.py]}}

@@ -2,7 +2,7 @@ apiVersion: v2
 name: llm-server
 description: A language model behind an OpenAI-compatible endpoint, by llama.cpp on CPUs or vLLM on GPUs.
 type: application
-version: 1.1.3
+version: 1.1.4
 appVersion: b12124
 kubeVersion: ">=1.29.0-0"
 dependencies:

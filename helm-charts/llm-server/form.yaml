@@ -27,7 +27,7 @@ properties:
       repository:
         type: string
         title: Model repository
-        description: On Hugging Face. Each replica downloads it once.
+        description: A Hugging Face repository. Each replica downloads it once.
         pattern: ^$|^[A-Za-z0-9][A-Za-z0-9._-]*/[A-Za-z0-9._-]+$
         words: an owner and a name, such as Qwen/Qwen2.5-7B-Instruct
         form: {group: Basics, showIf: &vllm {path: engine, equals: vllm}}
@@ -55,29 +55,29 @@ properties:
         form: {group: Security, level: advanced, widget: password}
       claim:
         type: string
-        title: Claim with the model
+        title: Volume claim with the model
         description: A PersistentVolumeClaim of the namespace, mounted read only. Nothing is downloaded then.
         pattern: ^$|^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
         words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
         form: {group: Storage, level: advanced}
       path:
         type: string
-        title: Path in the claim
-        description: Of the GGUF file, or of the model's folder for vLLM.
+        title: Path in the volume
+        description: The path of the GGUF file, or of the model's folder for vLLM.
         pattern: ^$|^[A-Za-z0-9_][A-Za-z0-9_=.-]*(/[A-Za-z0-9_][A-Za-z0-9_=.-]*)*$
         words: a relative path without .. in it, such as qwen/model.gguf
         form: {group: Storage, level: advanced, keepIfSet: true, showIf: {path: model.claim, not: ""}}
   contextTokens:
     type: integer
     title: Context length
-    description: The most tokens of a prompt and its answer together.
+    description: The maximum number of tokens in a prompt and its response together.
     minimum: 256
     maximum: 2097152
     form: {group: Size, unit: tokens}
   parallelRequests:
     type: integer
     title: Parallel requests
-    description: Per replica; more wait. Each needs memory for its context.
+    description: The limit per replica; further requests are queued. Each needs memory for its context.
     minimum: 1
     maximum: 256
     form: {group: Size}
@@ -108,7 +108,7 @@ properties:
   resources:
     use: resources
     properties:
-      cpu: {description: "CPU request of each replica. llama.cpp uses a thread for each core of the limit, or else of this."}
+      cpu: {description: "CPU request of each replica. llama.cpp uses one thread for each core of the CPU limit, or of this request if there is no limit."}
       memory: {description: "Request and limit of each replica. For llama.cpp, the size of the file and about 1Gi more."}
   gpu:
     type: object
@@ -117,21 +117,21 @@ properties:
       count:
         type: integer
         title: GPUs
-        description: Per replica. The model is split over them.
+        description: The number of GPUs per replica. The model is split across them.
         minimum: 1
         maximum: 16
         form: {group: Size, showIf: *vllm}
       resource:
         type: string
         title: GPU resource
-        description: The name under which the cluster offers its GPUs.
+        description: The resource name that the device plugin advertises.
         pattern: ^[a-z0-9][a-z0-9.-]*/[A-Za-z0-9][A-Za-z0-9._-]*$
         words: the name of an extended resource, such as nvidia.com/gpu
         form: {group: Size, level: advanced, showIf: *vllm}
       runtimeClassName:
         type: string
         title: Runtime class
-        description: Where GPUs need one, such as nvidia on k3s.
+        description: Set this if the cluster needs a RuntimeClass for GPUs, such as nvidia on k3s.
         pattern: ^$|^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
         words: the name of a RuntimeClass, such as nvidia
         form: {group: Size, level: advanced, showIf: *vllm}
@@ -151,7 +151,7 @@ properties:
   ingress:
     use: ingress
     properties:
-      host: {description: Such as llm.example.org. It must resolve to the ingress controller.}
+      host: {description: "A host name, such as llm.example.org. It must resolve to the ingress controller."}
       path: null
   image: {use: image, properties: {tag: {description: "Empty: server-VERSION."}}}
-  terminationGracePeriodSeconds: {use: terminationGracePeriodSeconds, description: Seconds a pod gets to finish its answers.}
+  terminationGracePeriodSeconds: {use: terminationGracePeriodSeconds, description: Seconds a pod gets to finish its responses.}

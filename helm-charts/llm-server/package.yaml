@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: LLM server
-summary: A language model behind the OpenAI API.
+summary: Language models with an OpenAI-compatible API.
 category: machine-learning
 rank: 90
 keywords: [llm, language model, openai, chat, llama.cpp, vllm, gguf, inference, ai]
@@ -12,7 +12,7 @@ maintainer: Anywhere
 plans:
   - {name: small, title: Small, summary: "About one core and 1.5 GiB of memory. For trying out a model of up to a billion parameters.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "4 cores and 8 GiB of memory. For a quantized model of up to eight billion parameters.", values: plans/standard.yaml}
-  - {name: large, title: Large, summary: "Two replicas with 8 cores and 16 GiB each. Survives the loss of one.", values: plans/large.yaml}
+  - {name: large, title: Large, summary: "Two replicas with 8 cores and 16 GiB each. Tolerates the loss of one replica.", values: plans/large.yaml}
 requires:
   kubernetes: ">=1.29.0-0"
   storage: true
@@ -20,7 +20,7 @@ requires:
     - cluster: ipv6
       text: Its proxy listens only on IPv4.
 creates:
-  - 1 StatefulSet, and a volume with the model for each replica, which is kept when the service is uninstalled
+  - 1 StatefulSet, and a volume with the model for each replica, which is retained when the service is uninstalled
   - 2 Services, one for clients and a headless one
   - Secrets with the API key, for applications to bind to, and with the download token if there is one
   - 1 PodDisruptionBudget, 1 NetworkPolicy and, if enabled, 1 Ingress
@@ -29,8 +29,8 @@ scaling:
 guards:
   - {path: persistence.size, rule: no-decrease, reason: A volume can grow but not shrink., way: Install with a smaller volume under another name.}
   - {path: persistence.storageClass, rule: no-change, reason: The storage class of an existing volume cannot be changed., way: Install with the other storage class under another name.}
-  - {path: fullnameOverride, rule: no-change, reason: Clients know the endpoint by its current address., way: Install under the other name and move the clients.}
-  - {path: clusterDomain, rule: no-change, reason: Clients know the endpoint by its current address., way: Install again with the other domain.}
+  - {path: fullnameOverride, rule: no-change, reason: Clients connect to the endpoint's current address., way: Install under the other name and move the clients.}
+  - {path: clusterDomain, rule: no-change, reason: Clients connect to the endpoint's current address., way: Install again with the other domain.}
 nodes:
   - {component: server, title: Replica, workload: "{fullname}", container: engine}
 volumes:
@@ -39,7 +39,7 @@ volumeBackups:
   - {unsupported: "The volumes hold only a copy of the model, which a new replica downloads again."}
 failover:
   - {when: {path: replicas, above: 1}, mode: automatic, summary: The other replicas take new requests.}
-  - {mode: none, summary: One replica. Nothing is answered while it restarts., fix: scale}
+  - {mode: none, summary: "Single replica: a restart causes downtime.", fix: scale}
 costs:
   - {unit: cpu, path: resources.cpu, times: replicas}
   - {unit: memory, path: resources.memory, times: replicas}

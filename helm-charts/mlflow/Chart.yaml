@@ -2,7 +2,7 @@ apiVersion: v2
 name: mlflow
 description: MLflow tracking server and model registry on PostgreSQL and an object store, with a login.
 type: application
-version: 1.1.2
+version: 1.1.3
 appVersion: "3.17.2"
 kubeVersion: ">=1.29.0-0"
 dependencies:

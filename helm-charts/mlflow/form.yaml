@@ -26,14 +26,14 @@ properties:
     properties:
       password:
         use: password
-        description: Of the user admin. Generated if empty. 16 to 128 letters, digits and the symbols . _ ~ and -.
+        description: The password of the user admin. Generated if empty. 16 to 128 letters, digits and the symbols . _ ~ and -.
         pattern: ^$|^[A-Za-z0-9._~-]{16,128}$
         words: a password of 16 to 128 letters, digits and the symbols . _ ~ and -
       seed: {use: seed}
   scratch:
     type: string
     title: Scratch space
-    description: On the disk of the node, for files on their way to or from the object store.
+    description: Ephemeral storage for files in transit to or from the object store.
     pattern: ^[1-9][0-9]{0,7}(Mi|Gi|Ti)$
     words: an amount with the unit Mi, Gi or Ti, such as 10Gi
     form: {group: Storage, widget: quantity, level: advanced, unit: GiB}
@@ -42,5 +42,5 @@ properties:
   ingress:
     use: ingress
     properties:
-      host: {description: Such as mlflow.example.org. It must resolve to the ingress controller.}
+      host: {description: "A host name, such as mlflow.example.org. It must resolve to the ingress controller."}
       path: null

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: MLflow
-summary: Tracks training runs and versions of models.
+summary: Experiment tracking and model registry.
 category: machine-learning
 rank: 100
 keywords: [mlflow, experiments, tracking, model registry, machine learning, ml, ai, mlops]
@@ -11,8 +11,8 @@ links:
   - {title: Image, url: "https://github.com/mlflow/mlflow/pkgs/container/mlflow"}
 maintainer: Anywhere
 plans:
-  - {name: small, title: Small, summary: "A tenth of a core and 768 MiB of memory. For trying things out.", values: plans/small.yaml, recommended: true}
-  - {name: standard, title: Standard, summary: "Half a core and 2 GiB of memory. For a team.", values: plans/standard.yaml}
+  - {name: small, title: Small, summary: "0.1 cores and 768 MiB of memory. For evaluation.", values: plans/small.yaml, recommended: true}
+  - {name: standard, title: Standard, summary: "0.5 cores and 2 GiB of memory. For a team.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "One core and 4 GiB of memory. For many runs and large models.", values: plans/large.yaml}
 requires: {kubernetes: ">=1.29.0-0"}
 creates:

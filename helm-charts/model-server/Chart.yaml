@@ -2,7 +2,7 @@ apiVersion: v2
 name: model-server
 description: Versions of a machine-learning model side by side under one endpoint, with a share of the requests for each. KServe or MLServer.
 type: application
-version: 1.5.2
+version: 1.5.3
 appVersion: "1.7.1"
 kubeVersion: ">=1.29.0-0"
 dependencies:

@@ -63,7 +63,7 @@ properties:
         path:
           type: string
           title: Path
-          description: Of the file or folder, in the claim, or from / in the image.
+          description: The path of the file or folder in the volume, or from / in the image.
           pattern: ^/?[A-Za-z0-9_][A-Za-z0-9_=.-]*(/[A-Za-z0-9_][A-Za-z0-9_=.-]*)*$
           words: a path without .. in it, such as iris/1/model.joblib
         image:
@@ -97,7 +97,7 @@ properties:
         replicas:
           type: integer
           title: Replicas
-          description: "0: stopped; for a version of weight 0."
+          description: "0 stops the version, which needs a weight of 0."
           minimum: 0
           maximum: 100
         cpu:
@@ -124,22 +124,22 @@ properties:
         use: binding
         title: Model registry
         description: The MLflow service that versions come from. Bind the object store that it uses, too.
-        form: {accepts: mlflow, group: Go-live rules}
+        form: {accepts: mlflow, group: Promotion rules}
   promotion:
     type: object
-    title: Go-live rules
+    title: Promotion rules
     properties:
       model:
         type: string
         title: Registered model
-        description: Its name in MLflow. From then on only these rules set the versions, and they cannot be turned off once one has arrived.
+        description: Its name in MLflow. Once this is set, only the promotion rules change the versions. They cannot be turned off after the first version has arrived.
         pattern: ^$|^[A-Za-z0-9_][A-Za-z0-9_. -]{0,99}$
         words: a name of at most 100 letters, digits, spaces, dots, hyphens and underscores
-        form: {group: Go-live rules}
+        form: {group: Promotion rules}
       thresholds:
         type: array
         title: Thresholds
-        description: A version must meet each, and must not be worse in it than the live version.
+        description: A version must meet every threshold, and must not score worse on that metric than the live version.
         examples: [[{metric: rmse, atMost: 0.9}]]
         maxItems: 20
         items:
@@ -153,12 +153,12 @@ properties:
             atMost: {type: number, title: At most}
             atLeast: {type: number, title: At least}
             worseByPercent: {type: number, title: Tolerance, description: The percentage by which it may be worse than the live version., minimum: 0}
-        form: {group: Go-live rules, widget: list, showIf: &gated {path: promotion.model, not: ""}}
+        form: {group: Promotion rules, widget: list, showIf: &gated {path: promotion.model, not: ""}}
       signOff:
         type: boolean
-        title: Require sign-off
-        description: A member approves each version. Where the organization requires a second person, two always do.
-        form: {group: Go-live rules, showIf: *gated}
+        title: Require approval
+        description: A member must approve each version. Where the organization requires approvals, two members always must.
+        form: {group: Promotion rules, showIf: *gated}
       canary:
         type: object
         title: Canary
@@ -169,21 +169,21 @@ properties:
             description: "The percentage of the requests that a new version gets at first. 0: no canary."
             minimum: 0
             maximum: 50
-            form: {group: Go-live rules, showIf: *gated}
+            form: {group: Promotion rules, showIf: *gated}
           minutes:
             type: integer
             title: Canary duration
-            description: The shortest time that it runs.
+            description: The minimum time that the canary runs.
             minimum: 0
             maximum: 10080
-            form: {group: Go-live rules, unit: minutes, showIf: *gated}
+            form: {group: Promotion rules, unit: minutes, showIf: *gated}
           requests:
             type: integer
             title: Canary requests
-            description: It must answer this many. Counting them needs monitoring on the cluster.
+            description: The minimum number of requests that the canary must serve. Counting them needs monitoring on the cluster.
             minimum: 0
             maximum: 100000000
-            form: {group: Go-live rules, showIf: *gated}
+            form: {group: Promotion rules, showIf: *gated}
       retraining:
         type: object
         title: Retraining
@@ -194,21 +194,21 @@ properties:
             description: The name of a job on this cluster, or of a member of the same stack. It runs when the inputs drift.
             pattern: ^$|^[a-z]([a-z0-9-]{0,51}[a-z0-9])?$
             words: the name of a service, such as train
-            form: {group: Go-live rules, showIf: *gated}
+            form: {group: Promotion rules, showIf: *gated}
           cooldownHours:
             type: integer
             title: Retraining cooldown
-            description: The shortest time between two such runs.
+            description: The minimum time between two retraining runs.
             minimum: 0
             maximum: 8760
-            form: {group: Go-live rules, unit: hours, showIf: &retrains {path: promotion.retraining.job, not: ""}}
+            form: {group: Promotion rules, unit: hours, showIf: &retrains {path: promotion.retraining.job, not: ""}}
           perDay:
             type: integer
             title: Retraining limit
-            description: The most such runs in 24 hours.
+            description: The maximum number of retraining runs in 24 hours.
             minimum: 1
             maximum: 24
-            form: {group: Go-live rules, showIf: *retrains}
+            form: {group: Promotion rules, showIf: *retrains}
   auth:
     type: object
     title: Access
@@ -262,7 +262,7 @@ properties:
       size:
         type: string
         title: Model storage
-        description: Space on the disk of the node for a downloaded model.
+        description: Ephemeral storage for a downloaded model.
         pattern: ^[1-9][0-9]{0,7}(Mi|Gi|Ti)$
         words: an amount with the unit Mi, Gi or Ti, such as 10Gi
         form: {group: Storage, widget: quantity, level: advanced, unit: GiB}
@@ -289,14 +289,14 @@ properties:
         form: {group: Monitoring}
       windowRows:
         type: integer
-        title: Rows of a window
+        title: Rows per window
         description: Each replica compares when it has at least this many new rows.
         minimum: 500
         maximum: 100000000
         form: &drift {group: Monitoring, level: advanced, showIf: {path: drift.enabled, equals: true}}
       windowSeconds:
         type: integer
-        title: Shortest window
+        title: Minimum window
         description: Make it a day if the requests differ by the time of day.
         minimum: 0
         maximum: 604800
@@ -321,14 +321,14 @@ properties:
       replicas:
         type: integer
         title: Routers
-        description: They receive the requests and distribute them.
+        description: Routers receive the requests and distribute them among the versions.
         minimum: 1
         maximum: 20
         form: {group: Size, level: advanced}
       stickyHeader:
         type: string
         title: Routing header
-        description: "Such as X-User: requests with the same value go to the same version. Empty: each request is routed independently."
+        description: "Requests with the same value of this header, such as X-User, go to the same version. Empty: each request is routed independently."
         pattern: ^$|^[A-Za-z][A-Za-z0-9-]{0,62}$
         words: the name of a header, such as X-User
         form: {group: Advanced}
@@ -364,7 +364,7 @@ properties:
   ingress:
     use: ingress
     properties:
-      host: {description: Such as models.example.org. It must resolve to the ingress controller.}
+      host: {description: "A host name, such as models.example.org. It must resolve to the ingress controller."}
       path: null
   image:
     use: image

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Model server
-summary: Serves versions of a model side by side.
+summary: Model inference with canary deployments.
 category: machine-learning
 rank: 80
 keywords: [model, inference, machine learning, ml, ai, kserve, mlserver, mlflow, onnx, tensorflow, drift, scikit-learn, xgboost, lightgbm, canary, serving]
@@ -12,8 +12,8 @@ links:
   - {title: Image, url: "https://hub.docker.com/r/seldonio/mlserver"}
 maintainer: Anywhere
 plans:
-  - {name: small, title: Small, summary: "One replica of each version, a tenth of a core and 512 MiB of memory each. For trying things out.", values: plans/small.yaml, recommended: true}
-  - {name: standard, title: Standard, summary: "Two replicas of each version with 1 GiB of memory, two routers. Survives the loss of one.", values: plans/standard.yaml}
+  - {name: small, title: Small, summary: "One replica of each version, 0.1 cores and 512 MiB of memory each. For evaluation.", values: plans/small.yaml, recommended: true}
+  - {name: standard, title: Standard, summary: "Two replicas of each version with 1 GiB of memory, two routers. Tolerates the loss of one pod.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "Autoscales from two to ten replicas per version, four cores and 8 GiB each.", values: plans/large.yaml}
 requires:
   kubernetes: ">=1.29.0-0"

@@ -2,7 +2,7 @@ apiVersion: v2
 name: monitoring
 description: Prometheus for one cluster, with the history of every service's CPU, memory, disk and application metrics.
 type: application
-version: 1.4.1
+version: 1.4.2
 appVersion: "v3.13.5"
 kubeVersion: ">=1.29.0-0"
 dependencies:

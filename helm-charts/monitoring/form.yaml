@@ -48,14 +48,14 @@ properties:
   persistence:
     use: persistence
     properties:
-      size: {description: "Of the history. It can be expanded later if the storage class allows it; it cannot shrink."}
+      size: {description: "The disk space for the metrics history. It can be expanded later if the storage class allows it; it cannot shrink."}
   service:
     use: service
   ingress:
     use: ingress
     properties:
-      enabled: {description: "Through the cluster's ingress controller. Prometheus requires no password."}
-      host: {description: Such as metrics.example.org. It must resolve to the ingress controller.}
+      enabled: {description: "Exposes Prometheus through the cluster's ingress controller. Prometheus requires no password."}
+      host: {description: "A host name, such as metrics.example.org. It must resolve to the ingress controller."}
       path: null
   networkPolicy:
     use: networkPolicy

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Monitoring
-summary: Prometheus, for the history of all metrics.
+summary: Prometheus metrics for all your services.
 category: observability
 rank: 130
 keywords: [prometheus, monitoring, metrics, observability, graphs, history]
@@ -11,13 +11,13 @@ links:
   - {title: Image, url: "https://quay.io/repository/prometheus/prometheus"}
 maintainer: Anywhere
 plans:
-  - {name: small, title: Small, summary: "A tenth of a core, 1 GiB of memory, 20 GiB of disk. For about 150 pods and 30 days.", values: plans/small.yaml, recommended: true}
-  - {name: standard, title: Standard, summary: "Half a core, 4 GiB of memory, 50 GiB of disk. For about 600 pods and 30 days.", values: plans/standard.yaml}
+  - {name: small, title: Small, summary: "0.1 cores, 1 GiB of memory, 20 GiB of disk. For about 150 pods and 30 days.", values: plans/small.yaml, recommended: true}
+  - {name: standard, title: Standard, summary: "0.5 cores, 4 GiB of memory, 50 GiB of disk. For about 600 pods and 30 days.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "2 cores, 16 GiB of memory, 200 GiB of disk. For about 2500 pods and 30 days.", values: plans/large.yaml}
 requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
   - 1 StatefulSet with one pod, and its ServiceAccount
-  - 1 volume with the history, which is kept when the service is uninstalled
+  - 1 volume with the history, which is retained when the service is uninstalled
   - 2 Services, one for queries and a headless one
   - 2 Secrets, one that records the version of the history and one for applications to bind to
   - 1 ConfigMap, 1 PodDisruptionBudget and up to 3 NetworkPolicies
@@ -40,7 +40,7 @@ guards:
     way: Install with the other storage class under another name and start a new history.
   - path: fullnameOverride
     rule: no-change
-    reason: Under another name the history would not be found.
+    reason: A renamed service would not find its metrics history.
     way: Install under the other name and start a new history.
   - path: clusterDomain
     rule: no-change
@@ -73,4 +73,4 @@ notes: >-
   Prometheus can read the metrics of every namespace, so only its own namespace and the portal can reach it, until it is shared
   under a domain.
 failover:
-  - {mode: none, summary: "One Prometheus. Nothing is collected while its pod restarts."}
+  - {mode: none, summary: "Single replica: no metrics are collected while it restarts."}

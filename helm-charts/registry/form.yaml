@@ -2,7 +2,7 @@ title: Image registry
 properties:
   serverVersion:
     use: version
-    description: Of CNCF Distribution.
+    description: The version of CNCF Distribution.
     pattern: ^3\.[0-9]+\.[0-9]+$
     words: a version of series 3, such as 3.1.2
     examples: [3.1.2]
@@ -10,7 +10,7 @@ properties:
     type: object
     title: Access
     properties:
-      username: {use: username, description: "It may push, pull and delete."}
+      username: {use: username, description: "This user may push, pull and delete images."}
       password: {use: password, description: "Generated if empty. After a change, deploy each app again: its new pods cannot pull until then."}
       seed: {use: seed}
   garbageCollection:
@@ -24,7 +24,7 @@ properties:
         form: {group: Storage}
       hour:
         type: integer
-        title: Hour of the collection
+        title: Garbage collection hour
         description: In UTC. Pushes are refused while it runs.
         minimum: 0
         maximum: 23
@@ -43,10 +43,10 @@ properties:
   ingress:
     use: ingress
     properties:
-      host: {description: "Such as images.example.org. With a certificate, the nodes of the cluster pull from this name."}
+      host: {description: "A host name, such as images.example.org. With a certificate, the nodes of the cluster pull from this name."}
       path: null
   networkPolicy:
     use: networkPolicy
     properties:
-      clients: {description: "The nodes of the cluster reach the node port only with anywhere. cluster: every pod. namespace: pods of this namespace and of those listed below."}
+      clients: {description: "The nodes of the cluster reach the node port only if this is set to anywhere. cluster: every pod. namespace: pods of this namespace and of those listed below."}
   pythonImage: {use: otherImage, title: Python image}

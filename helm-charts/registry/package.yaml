@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Image registry
-summary: Keeps the container images that are built.
+summary: Private registry for container images.
 category: developer-tools
 keywords: [registry, docker, oci, container, images, distribution, builds]
 license: Apache-2.0
@@ -26,7 +26,7 @@ requires:
       fix: Give it a domain with a certificate that the nodes trust.
 creates:
   - 1 StatefulSet with one pod
-  - 1 volume with the images, which is kept when the service is uninstalled
+  - 1 volume with the images, which is retained when the service is uninstalled
   - 2 Services, one with a node port and a headless one
   - 2 Secrets, one with the password and one for builds to bind to
   - 1 ConfigMap, 1 PodDisruptionBudget, 1 NetworkPolicy and, if enabled, 1 Ingress
@@ -35,12 +35,12 @@ guards:
   - {path: serverVersion, rule: no-skip-major, reason: Only the next major version is known to read the stored images., way: Upgrade to each major version in turn.}
   - {path: persistence.size, rule: no-decrease, reason: A volume can grow but not shrink., way: Install with a smaller volume under another name and copy the images.}
   - {path: persistence.storageClass, rule: no-change, reason: The storage class of an existing volume cannot be changed., way: Install with the other storage class under another name and copy the images.}
-  - {path: fullnameOverride, rule: no-change, reason: Under another name the images would not be found., way: Install under the other name and copy the images.}
-  - {path: clusterDomain, rule: no-change, reason: Clients know the registry by its current address., way: Install again with the other domain.}
+  - {path: fullnameOverride, rule: no-change, reason: A renamed service would not find its images., way: Install under the other name and copy the images.}
+  - {path: clusterDomain, rule: no-change, reason: Clients connect to the registry's current address., way: Install again with the other domain.}
 nodes:
   - {component: server, title: Registry, workload: "{fullname}", container: registry}
 upgrades:
-  - {path: serverVersion, from: "*", to: "*", how: restart, reason: Running apps go on; pulls wait until the registry is back.}
+  - {path: serverVersion, from: "*", to: "*", how: restart, reason: Running apps are not affected; pulls wait until the registry is back.}
 volumes:
   - {path: persistence.size, template: data}
 costs:
@@ -60,7 +60,7 @@ carry:
 volumeBackups:
   - count: {unit: images, command: [sh, -c, "find /data -path '*/_manifests/revisions/*' -name link | wc -l"]}
 failover:
-  - {mode: none, summary: One server. Running apps do not need it; a new pod may.}
+  - {mode: none, summary: "Single replica. Running apps do not need it, but a new pod may."}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
 probe: [{endpoint: registry, path: /v2/, accept: [401]}]
 binding: {secret: "{fullname}-binding", type: registry}

@@ -2,7 +2,7 @@ title: Spark job
 properties:
   serverVersion:
     use: version
-    description: Of the driver and of its executors.
+    description: The Spark version of the driver and its executors.
     pattern: ^4\.[01]\.[0-9]{1,2}$
     words: a version that this chart supports, such as 4.1.4
     examples: ["4.1.4", "4.0.5"]
@@ -20,14 +20,14 @@ properties:
   retries:
     type: integer
     title: Retries
-    description: When the program fails. A pod that is evicted does not count.
+    description: How often the program is retried when it fails. An eviction does not count.
     minimum: 0
     maximum: 20
     form: {group: Basics}
   timeoutSeconds:
     type: integer
     title: Time limit
-    description: "For all attempts together. 0: no limit."
+    description: "The limit for all attempts together. 0: no limit."
     minimum: 0
     maximum: 2592000
     form: {group: Basics, unit: seconds, level: advanced}

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Spark job
-summary: A Spark program, run once or on a schedule.
+summary: Spark batch jobs, run once or on a schedule.
 category: compute
 keywords: [spark, job, batch, etl, python, pyspark, analytics, big data]
 license: Apache-2.0
@@ -31,14 +31,14 @@ creates:
 guards:
   - path: fullnameOverride
     rule: no-change
-    reason: Under another name it is another job.
+    reason: Renaming it would create a different job.
     way: Install under the other name.
 upgrades:
   - path: serverVersion
     from: ">=4.0.0"
     to: ">=4.0.0"
     how: restart
-    reason: The program runs once more, with the other version.
+    reason: The program runs again with the new version.
 costs:
   - {unit: cpu, path: executors.resources.cpu, times: executors.number}
   - {unit: memory, path: executors.resources.memory, times: executors.number}
@@ -73,4 +73,4 @@ snippets:
       bucket = spark.conf.get("spark.bindings.object-store.bucket")
       frame.write.mode("overwrite").parquet(f"s3a://{bucket}/NAME")
 notes: >-
-  Run now on the Runs tab runs the program again. Without a schedule, so does a change of what it runs.
+  To run the program again, choose Run now on the Runs tab. A job without a schedule also runs again when you change what it runs.

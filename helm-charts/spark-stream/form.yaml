@@ -11,12 +11,12 @@ properties:
   paused:
     type: boolean
     title: Paused
-    description: No driver runs. The copy of a stream begins so.
+    description: Stops the driver. A copy of a stream starts paused.
     form: {group: Basics, level: advanced}
   maxLagSeconds:
     type: integer
     title: Lag limit
-    description: It is not healthy while a query has not caught up with its input for longer. Allow at least two trigger intervals.
+    description: The service is unhealthy when a query lags behind its input for longer than this. Allow at least two trigger intervals.
     minimum: 30
     maximum: 604800
     form: {group: Basics, unit: seconds}

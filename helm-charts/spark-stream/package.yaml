@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Spark stream
-summary: A Spark streaming program that keeps running.
+summary: Continuous stream processing with Spark.
 category: compute
 keywords: [spark, structured streaming, continuous, etl, iceberg]
 license: Apache-2.0
@@ -40,14 +40,14 @@ guards:
     way: Upgrade to each major version in turn.
   - path: fullnameOverride
     rule: no-change
-    reason: Under another name it would not find its checkpoints.
+    reason: A renamed stream would not find its checkpoints.
     way: Install under the other name.
 upgrades:
   - path: serverVersion
     from: ">=4.0.0"
     to: ">=4.0.0"
     how: restart
-    reason: The program restarts, and goes on from its checkpoints.
+    reason: The program restarts, and resumes from its checkpoints.
 costs:
   - {unit: cpu, path: executors.resources.cpu, times: executors.number, when: {path: paused, equals: false}}
   - {unit: memory, path: executors.resources.memory, times: executors.number, when: {path: paused, equals: false}}
@@ -74,7 +74,7 @@ carry:
   offsets: [bindings.kafka]
   unshared:
     - {bindings: [bindings.database, bindings.objectStore], reason: Its copy would write to the original's tables.}
-    - {bindings: [bindings.objectStore], reason: That has the original's checkpoints and results.}
+    - {bindings: [bindings.objectStore], reason: The object store holds the original's checkpoints and results.}
   values:
     - {path: checkpoints.folder, reason: Its checkpoints belong to the original.}
     - {path: paused, set: true, reason: "It is paused, because it has no checkpoints and would process its input again. Set paused to false to start it."}
@@ -93,4 +93,4 @@ snippets:
 notes: >-
   Each query needs a name, under which its checkpoints are kept. The Metrics tab shows its lag.
 failover:
-  - {mode: none, summary: "One driver, without a standby. After a restart it goes on from its checkpoints."}
+  - {mode: none, summary: "One driver, without a standby. After a restart it resumes from its checkpoints."}

@@ -2,7 +2,7 @@ apiVersion: v2
 name: spark
 description: Apache Spark with a master, autoscaling workers, Spark Connect for clients and a history server.
 type: application
-version: 1.4.0
+version: 1.4.1
 appVersion: "4.1.4"
 kubeVersion: ">=1.29.0-0"
 dependencies:

@@ -3,7 +3,7 @@ optional: [tables]
 properties:
   serverVersion:
     use: version
-    description: Of master, workers and Spark Connect. All of them change together; sessions of Spark Connect end.
+    description: The Spark version of the master, the workers and Spark Connect. They are upgraded together, which ends Spark Connect sessions.
     pattern: ^4\.[01]\.[0-9]{1,2}$
     words: a version that this chart supports, such as 4.1.4
     examples: ["4.1.4", "4.0.5"]
@@ -14,13 +14,13 @@ properties:
       token:
         use: password
         title: Token
-        description: Of the clients of Spark Connect. Generated if empty. 16 to 128 letters, digits, - and _.
+        description: Authenticates Spark Connect clients. Generated if empty. 16 to 128 letters, digits, - and _.
         pattern: ^$|^[A-Za-z0-9_-]{16,128}$
         words: 16 to 128 letters, digits, hyphens and underscores
       secret:
         use: password
         title: Shared secret
-        description: Of master, workers and applications. Generated if empty. 16 to 128 letters, digits, - and _.
+        description: Authenticates the master, the workers and applications to each other. Generated if empty. 16 to 128 letters, digits, - and _.
         pattern: ^$|^[A-Za-z0-9_-]{16,128}$
         words: 16 to 128 letters, digits, hyphens and underscores
         form: {level: advanced}
@@ -56,11 +56,11 @@ properties:
         properties:
           cpu: {title: Worker CPU, description: "CPU request of each worker, in cores."}
           memory: {title: Worker memory, description: "Request and limit of each worker. At least 1Gi: about two thirds are the heap of the executor."}
-          cpuLimit: {title: Worker CPU limit, description: "The most CPU that may be used. Empty: whatever the node has free."}
+          cpuLimit: {title: Worker CPU limit, description: "The maximum CPU. If empty, the pod can use whatever the node has free."}
       scratch:
         type: string
         title: Scratch space
-        description: Disk of the node for what does not fit in memory. A worker that needs more is restarted.
+        description: Ephemeral storage for data that spills from memory. A worker that needs more is restarted.
         pattern: ^[1-9][0-9]{0,7}(Mi|Gi|Ti)$
         words: an amount with the unit Mi, Gi or Ti, such as 10Gi
         form: {group: Storage, widget: quantity, unit: GiB}
@@ -92,7 +92,7 @@ properties:
         properties:
           cpu: {title: Spark Connect CPU, description: "CPU request, in cores."}
           memory: {title: Spark Connect memory, description: "Request and limit. At least 1Gi. Results that clients collect must fit in it."}
-          cpuLimit: {title: Spark Connect CPU limit, description: "The most CPU that may be used. Empty: whatever the node has free."}
+          cpuLimit: {title: Spark Connect CPU limit, description: "The maximum CPU. If empty, the pod can use whatever the node has free."}
   master:
     type: object
     title: Master
@@ -103,7 +103,7 @@ properties:
         properties:
           cpu: {title: Master CPU, description: "CPU request, in cores.", form: {level: advanced}}
           memory: {title: Master memory, description: "Request and limit. At least 384Mi.", form: {level: advanced}}
-          cpuLimit: {title: Master CPU limit, description: "The most CPU that may be used. Empty: whatever the node has free."}
+          cpuLimit: {title: Master CPU limit, description: "The maximum CPU. If empty, the pod can use whatever the node has free."}
       persistence:
         use: persistence
         title: Master storage
@@ -116,11 +116,11 @@ properties:
       enabled:
         type: boolean
         title: History server
-        description: Shows applications, including finished ones. Needs a bound object store or a claim.
+        description: Shows applications, including finished ones. Needs a bound object store or a volume claim.
         form: {group: Monitoring}
       claim:
         type: string
-        title: Event log claim
+        title: Event log volume claim
         description: "A PersistentVolumeClaim in the same namespace that several pods may mount. Empty: the bound object store."
         pattern: ^$|^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
         words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
@@ -159,7 +159,7 @@ properties:
       source:
         type: string
         title: Connector source
-        description: "The official image has none. download: from the repository below at each start, checked by their digests. image: the image has them."
+        description: "The official image has no connectors. download: fetch them from the repository below at each start, and verify their digests. image: your image includes them."
         enum: [download, image]
         form: {group: Advanced}
       repository:
@@ -182,13 +182,13 @@ properties:
     use: ingress
     properties:
       enabled: {title: Ingress for the web UI, description: "Exposes the master's web UI through the cluster's ingress controller. It requires no password."}
-      host: {description: Such as spark.example.org. It must resolve to the ingress controller.}
+      host: {description: "A host name, such as spark.example.org. It must resolve to the ingress controller."}
       path: null
   image:
     use: image
     properties:
       tag: {description: "Empty: the server version. Otherwise it must begin with that version, such as 4.1.4-mine."}
-      user: {type: integer, title: User ID, description: "Of the image's user: 185 in apache/spark, 1000 in jupyter/pyspark-notebook.", minimum: 1, maximum: 999999, form: {group: Advanced}}
+      user: {type: integer, title: User ID, description: "The UID of the image's user: 185 in apache/spark, 1000 in jupyter/pyspark-notebook.", minimum: 1, maximum: 999999, form: {group: Advanced}}
   terminationGracePeriodSeconds:
     use: terminationGracePeriodSeconds
     description: Seconds a worker gets to decommission.

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Apache Spark
-summary: Processes large data sets on many workers.
+summary: Distributed SQL and data processing.
 category: compute
 rank: 120
 keywords: [spark, sql, analytics, etl, dataframes, streaming, python, pyspark, big data, batch, data lake]
@@ -11,8 +11,8 @@ links:
   - {title: Image, url: "https://hub.docker.com/r/apache/spark"}
 maintainer: Anywhere
 plans:
-  - {name: small, title: Small, summary: "One worker with two cores and 1.5 GiB of memory, and 1.5 GiB for the rest. For development.", values: plans/small.yaml, recommended: true}
-  - {name: standard, title: Standard, summary: "Three workers, each with two cores and 6 GiB of memory. Survives the loss of one.", values: plans/standard.yaml}
+  - {name: small, title: Small, summary: "One worker with two cores and 1.5 GiB of memory, and 1.5 GiB for the master and Spark Connect. For development.", values: plans/small.yaml, recommended: true}
+  - {name: standard, title: Standard, summary: "Three workers, each with two cores and 6 GiB of memory. Tolerates the loss of one worker.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "Autoscales from three to ten workers, each with eight cores and 32 GiB of memory.", values: plans/large.yaml}
 requires:
   kubernetes: ">=1.29.0-0"
@@ -23,10 +23,10 @@ requires:
   downloads:
     - when: {path: connectors.source, equals: download}
       path: connectors.repository
-      text: With bindings, each start fetches their connectors, and fails without them.
+      text: The connectors for bound services are downloaded at each start, which fails without them.
       lists: [charts/common/files/spark/connectors-4.1.txt, charts/common/files/spark/connectors-4.0.txt]
 creates:
-  - 1 StatefulSet with the master and its volume, which is kept when the service is uninstalled
+  - 1 StatefulSet with the master and its volume, which is retained when the service is uninstalled
   - 2 Deployments, one with the workers and one with Spark Connect, and 1 more with the history server if enabled
   - 4 Services, one for Spark Connect and one for its web UI, and 1 more for the history server
   - 2 Secrets, one with the internal secrets and one for applications to bind to
@@ -76,11 +76,11 @@ guards:
     way: Install with the other storage class under another name.
   - path: fullnameOverride
     rule: no-change
-    reason: Under another name the master would not find its state.
+    reason: A renamed master would not find its state.
     way: Install under the other name.
   - path: clusterDomain
     rule: no-change
-    reason: Clients know Spark Connect by its current address.
+    reason: Clients connect to the current address of Spark Connect.
     way: Install again with the other domain.
 upgrades:
   - path: serverVersion
@@ -88,7 +88,7 @@ upgrades:
     to: ">=4.0.0"
     how: restart
     reason: Master, workers and Spark Connect must be of the same release series. They are upgraded together, which interrupts running jobs for about a minute.
-    way: Upgrade when no long job runs. Sessions of Spark Connect end; clients open new ones.
+    way: Upgrade when no long job is running. Spark Connect sessions end, and clients must open new ones.
 volumes:
   - {path: master.persistence.size, template: data}
 costs:

@@ -2,7 +2,7 @@ apiVersion: v2
 name: table-store
 description: Tables with the DynamoDB API, stored in PostgreSQL. ExtendDB.
 type: application
-version: 1.1.2
+version: 1.1.3
 appVersion: "1.0.0"
 kubeVersion: ">=1.29.0-0"
 dependencies:

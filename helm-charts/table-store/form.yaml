@@ -2,7 +2,7 @@ title: Table store
 properties:
   serverVersion:
     use: version
-    description: Of ExtendDB. A change stops the server and migrates its databases.
+    description: The version of ExtendDB. A change stops the server and migrates its databases.
     pattern: ^1\.0\.[0-9]{1,2}$
     words: a version of the series 1.0, such as 1.0.0
     examples: ["1.0.0"]

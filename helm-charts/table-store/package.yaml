@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Table store
-summary: Tables with the DynamoDB API, in PostgreSQL.
+summary: DynamoDB-compatible tables on PostgreSQL.
 category: databases
 keywords: [dynamodb, extenddb, nosql, tables, boto3]
 license: Apache-2.0
@@ -10,8 +10,8 @@ links:
   - {title: Image, url: "https://hub.docker.com/r/extenddb/extenddb-postgres"}
 maintainer: Anywhere
 plans:
-  - {name: small, title: Small, summary: "A tenth of a core, 512 MiB of memory, 60 database connections. For a daily average of 20 requests a second.", values: plans/small.yaml, recommended: true}
-  - {name: standard, title: Standard, summary: "Half a core, 1 GiB of memory, 60 database connections. For a daily average of 40 requests a second.", values: plans/standard.yaml}
+  - {name: small, title: Small, summary: "0.1 cores, 512 MiB of memory, 60 database connections. For a daily average of 20 requests a second.", values: plans/small.yaml, recommended: true}
+  - {name: standard, title: Standard, summary: "0.5 cores, 1 GiB of memory, 60 database connections. For a daily average of 40 requests a second.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "Four cores, 4 GiB of memory, 84 database connections. For a daily average of 180 requests a second.", values: plans/large.yaml}
 requires:
   kubernetes: ">=1.29.0-0"
@@ -20,7 +20,7 @@ requires:
       text: Its server listens only on IPv4.
 creates:
   - 1 Deployment with one server, and 1 Service
-  - 2 databases in the bound PostgreSQL, which an uninstall leaves
+  - 2 databases in the bound PostgreSQL, which are retained when the service is uninstalled
   - 3 Secrets, 1 ConfigMap and 1 NetworkPolicy
 guards:
   - {path: serverVersion, rule: no-downgrade, reason: An earlier server cannot read migrated databases., way: Restore the PostgreSQL to a time before the upgrade.}

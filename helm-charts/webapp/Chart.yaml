@@ -2,7 +2,7 @@ apiVersion: v2
 name: webapp
 description: A web application from an image, with workers, scheduled commands, bindings and scaling to zero.
 type: application
-version: 1.4.0
+version: 1.4.1
 kubeVersion: ">=1.29.0-0"
 dependencies:
   - name: common

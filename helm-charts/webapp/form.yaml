@@ -6,20 +6,20 @@ properties:
     use: image
     properties:
       repository:
-        description: Instead of a repository to build. Its path in the registry, without the tag.
+        description: "An image to run instead of building a repository: its path in the registry, without the tag."
         pattern: ^$|^[a-z0-9][a-z0-9./_-]*$
       tag: {title: Image tag, description: A version of the image., form: {group: Basics, showIf: {path: image.repository, not: ""}}}
   port:
     type: integer
     title: Port
-    description: "Where the app listens; it gets this as PORT. Empty: the one that its Dockerfile exposes, else 8080."
+    description: "The port that the app listens on, passed to it as PORT. If empty, the port that its Dockerfile exposes, or else 8080."
     minimum: 1
     maximum: 65535
     form: {group: Basics}
   command:
     type: string
     title: Start command
-    description: "A shell command. Empty: web of the Procfile, else the image's own."
+    description: "A shell command. If empty, the Procfile's web process is used, or else the image's command."
     maxLength: 10000
     form: {group: Basics}
   release:
@@ -29,7 +29,7 @@ properties:
       command:
         type: string
         title: Release command
-        description: "Runs before a new version starts, for migrations. Empty: release of the Procfile."
+        description: "Runs before a new version starts, for migrations. If empty, the Procfile's release process is used."
         maxLength: 10000
         form: {group: Basics}
       timeoutSeconds:
@@ -68,7 +68,7 @@ properties:
           pattern: ^[a-z]([a-z0-9-]{0,18}[a-z0-9])?$
           words: a name of at most 20 lowercase letters, digits and hyphens, such as mail
         replicas: {type: integer, title: Replicas, minimum: 0, maximum: 100}
-        command: &command {type: string, title: Command, description: "Empty: the Procfile's line of this name.", maxLength: 10000}
+        command: &command {type: string, title: Command, description: "If empty, the Procfile's process of this name is used.", maxLength: 10000}
     form: {group: Basics, level: advanced, widget: list}
   cron:
     type: array
@@ -97,7 +97,7 @@ properties:
       enabled:
         type: boolean
         title: Volume
-        description: A folder of the web process outlasts its pod. Then there is one pod, and a deployment pauses it.
+        description: Mounts a persistent volume in the web process. The app then has a single replica, and each deployment causes downtime.
         form: {group: Storage}
       path:
         type: string
@@ -115,13 +115,13 @@ properties:
       path:
         type: string
         title: Health check path
-        description: "A pod gets requests only while this path answers with a status below 400. Empty: while its port is open."
+        description: "A pod gets requests only while this path answers with a status below 400. If empty, an open port is enough."
         pattern: ^$|^/[A-Za-z0-9._~/?=&%-]*$
         words: a path that begins with a slash, such as /healthz
         form: {group: Monitoring}
       startSeconds:
         type: integer
-        title: Time to start
+        title: Startup timeout
         description: A pod that is not ready by then is restarted.
         minimum: 30
         maximum: 600
@@ -134,7 +134,7 @@ properties:
   user:
     type: integer
     title: User ID
-    description: "Empty: that of the Dockerfile that was built, even root; else 1000."
+    description: "If empty, the user of the built Dockerfile is used, even root, or else 1000."
     minimum: 1
     maximum: 2147483647
     form: {group: Security, level: advanced, showIf: {path: allowRoot, equals: false}}
@@ -177,20 +177,20 @@ properties:
       replicas:
         type: integer
         title: Routers
-        description: They run in front of an app that has metrics or scales to zero.
+        description: Routers run in front of an app that has metrics or scales to zero.
         minimum: 1
         maximum: 10
         form: {group: Advanced}
       queue:
         type: integer
-        title: Waiting requests
+        title: Queued requests
         description: How many requests each router holds while no pod is ready. Further ones get 503.
         minimum: 1
         maximum: 1500
         form: {group: Advanced}
       waitSeconds:
         type: integer
-        title: Longest wait
+        title: Queue timeout
         description: A request that finds no ready pod in this time gets 503.
         minimum: 1
         maximum: 600
@@ -207,7 +207,7 @@ properties:
   ingress:
     use: ingress
     properties:
-      host: {title: Domain, description: Such as shop.example.org. It must resolve to the ingress controller.}
+      host: {title: Domain, description: "A host name, such as shop.example.org. It must resolve to the ingress controller."}
       path: {description: "The app gets the requests below this path, with the path unchanged."}
   metrics:
     use: metrics

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Web app
-summary: Your own app, from git or an image to a URL.
+summary: Deploy your app from git or an image.
 category: web
 rank: 20
 keywords: [app, paas, deploy, git, heroku, serverless, django, node, dockerfile, website, api]
@@ -9,9 +9,9 @@ links:
   - {title: The twelve-factor app, url: "https://12factor.net"}
 maintainer: Anywhere
 plans:
-  - {name: small, title: Small, summary: "One pod with a tenth of a core and 512 MiB of memory.", values: plans/small.yaml, recommended: true}
-  - {name: standard, title: Standard, summary: "Two pods with half a core and 1 GiB of memory each, and request metrics.", values: plans/standard.yaml}
-  - {name: large, title: Large, summary: "3 to 10 pods by load, with one core and 2 GiB of memory each, and request metrics.", values: plans/large.yaml}
+  - {name: small, title: Small, summary: "One pod with 0.1 cores and 512 MiB of memory.", values: plans/small.yaml, recommended: true}
+  - {name: standard, title: Standard, summary: "Two pods with 0.5 cores and 1 GiB of memory each, and request metrics.", values: plans/standard.yaml}
+  - {name: large, title: Large, summary: "Autoscales from 3 to 10 pods, with one core and 2 GiB of memory each, and request metrics.", values: plans/large.yaml}
 requires:
   kubernetes: ">=1.29.0-0"
   storage: false
@@ -29,7 +29,7 @@ creates:
   - 1 CronJob for each scheduled command, and 1 Job while the release command runs
   - 2 Services and, if enabled, 1 Ingress and 1 HorizontalPodAutoscaler
   - 2 Secrets, one with the app's secrets and one for applications to bind to, and a third for configuration files
-  - If enabled, 1 volume, which is kept when the service is uninstalled
+  - If enabled, 1 volume, which is retained when the service is uninstalled
   - With metrics or scale to zero, 1 Deployment of routers, whose Role reads the app's endpoints and may scale it
 build: {}
 oneOff: true
@@ -37,8 +37,8 @@ runs: {commands: cron}
 scaling:
   - {component: server, title: Replicas, path: replicas, minimum: 1, maximum: 100, out: free, in: free, when: {path: autoscaling.enabled, equals: false}}
 guards:
-  - {path: fullnameOverride, rule: no-change, reason: Clients know the app by its current address., way: Install under the other name and move the clients.}
-  - {path: clusterDomain, rule: no-change, reason: Clients know the app by its current address., way: Install again with the other domain.}
+  - {path: fullnameOverride, rule: no-change, reason: Clients connect to the app's current address., way: Install under the other name and move the clients.}
+  - {path: clusterDomain, rule: no-change, reason: Clients connect to the app's current address., way: Install again with the other domain.}
   - {path: persistence.size, rule: no-decrease, when: {path: persistence.enabled, equals: true}, reason: A volume can grow but not shrink., way: Install with a smaller volume under another name and copy the files.}
   - {path: persistence.storageClass, rule: no-change, when: {path: persistence.enabled, equals: true}, reason: The storage class of an existing volume cannot be changed., way: Install with the other storage class under another name and copy the files.}
 volumes:
@@ -64,8 +64,8 @@ costs:
 failover:
   - {when: [{path: autoscaling.enabled, equals: false}, {path: replicas, above: 1}], mode: automatic, summary: The other pods take the requests.}
   - {when: [{path: autoscaling.enabled, equals: true}, {path: autoscaling.minimum, above: 1}], mode: automatic, summary: The other pods take the requests.}
-  - {when: {path: autoscaling.enabled, equals: true}, mode: none, summary: At low load there is one pod.}
-  - {mode: none, summary: One pod. Requests fail until it is replaced., fix: scale}
+  - {when: {path: autoscaling.enabled, equals: true}, mode: none, summary: At low load there is a single replica.}
+  - {mode: none, summary: "Single replica: a crash causes downtime.", fix: scale}
 monitoring: {alerts: monitoring/alerts.yaml, dashboard: monitoring/dashboard.yaml}
 probe:
   - {endpoint: http, host: "{values.ingress.host}", accept: [401, 403, 404], required: false, when: {path: health.path, equals: ""}}

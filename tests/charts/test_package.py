@@ -23,7 +23,7 @@ from tests.charts.chart import REPOSITORY, ROOT, Chart, leaves, of_kind, only, t
 from tests.support.bundled import definition_of
 
 RULES = json.loads((REPOSITORY / "catalog/rules/package.schema.json").read_text())
-GROUPS = {"Basics", "Size", "Storage", "Security", "Network", "Monitoring", "Advanced", "Go-live rules"}
+GROUPS = {"Basics", "Size", "Storage", "Security", "Network", "Monitoring", "Advanced", "Promotion rules"}
 WIDGETS = {
     "password",
     "textarea",

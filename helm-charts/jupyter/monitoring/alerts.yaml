@@ -15,5 +15,5 @@ alerts:
     expression: max(container_memory_working_set_bytes{namespace="$namespace", pod=~"$release-[0-9]+", container="jupyter"}) / max(kube_pod_container_resource_limits{namespace="$namespace", pod=~"$release-[0-9]+", container="jupyter", resource="memory"}) > 0.95
     for: 10m
     severity: warning
-    summary: Server and kernels have nearly used up their memory.
-    help: At the limit a kernel is killed. Shut down unused kernels, or increase resources.memory.
+    summary: The server and its kernels are almost out of memory.
+    help: At the limit a kernel is OOM-killed. Shut down unused kernels, or increase resources.memory.

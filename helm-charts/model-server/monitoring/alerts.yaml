@@ -28,17 +28,17 @@ alerts:
     expression: max by (pod) (container_memory_working_set_bytes{namespace="$namespace", pod=~"$release-version-.*", container=~"mlserver|kserve"}) / max by (pod) (kube_pod_container_resource_limits{namespace="$namespace", pod=~"$release-version-.*", container=~"mlserver|kserve", resource="memory"}) > 0.95
     for: 10m
     severity: warning
-    summary: A replica of the model has nearly used up its memory.
-    help: At the limit it is killed. Increase resources.memory, or use fewer worker processes; each loads its own copy of the model.
+    summary: A replica of the model is almost out of memory.
+    help: At the limit it is OOM-killed. Increase resources.memory, or use fewer worker processes; each loads its own copy of the model.
   - name: ModelInputsDrift
     expression: max by (version, feature) (model_drift_windows{namespace="$namespace", pod=~"$release-version-.*", kind="input"}) >= 2 and on (version) sum by (version) (rate(model_rows_total{namespace="$namespace", pod=~"$release-version-.*"}[15m])) > 0
     for: 30s
     severity: warning
-    summary: The inputs of the model differ from those of its training.
+    summary: The model's inputs have drifted from its training data.
     help: The drift panels show the version and the feature. Check whether a client sends the feature in another unit or leaves it out. If the data itself has changed, train on recent data; an earlier version does not help.
   - name: ModelPredictionsDrift
     expression: max by (version, feature) (model_drift_windows{namespace="$namespace", pod=~"$release-version-.*", kind="prediction"}) >= 2 and on (version) sum by (version) (rate(model_rows_total{namespace="$namespace", pod=~"$release-version-.*"}[15m])) > 0
     for: 30s
     severity: info
-    summary: The predictions of the model differ from those of its training.
+    summary: The model's predictions have drifted from those at training time.
     help: The drift panels show the version and the feature. If no input has drifted, their combination has, or one that is not watched. Compare some predictions with the real outcomes.

@@ -31,12 +31,12 @@ panels:
     unit: seconds
     help: The 95th percentile.
     queries: [{label: "version {{version}}", expression: 'histogram_quantile(0.95, sum by (version, le) (label_replace(rate(rest_server_request_duration_seconds_bucket{namespace="$namespace", pod=~"$release-version-.*", method="POST"}[2m]), "version", "$1", "pod", ".*-version-(.+)-[a-z0-9]+-[a-z0-9]+")))'}]
-  - title: Drift of inputs
+  - title: Input drift
     kind: line
     unit: count
     help: Population stability index against training; above 0.2 is a clear shift. Empty until an MLflow model with an input example of 500 rows has filled a window.
     queries: [{label: "{{feature}}, version {{version}}", expression: 'topk(8, max by (version, feature) (model_drift_psi{namespace="$namespace", pod=~"$release-version-.*", kind="input"}))'}]
-  - title: Drift of predictions
+  - title: Prediction drift
     kind: line
     unit: count
     help: Population stability index against training; above 0.2 is a clear shift. Empty until an MLflow model with an input example of 500 rows has filled a window.

@@ -9,5 +9,5 @@ alerts:
     expression: max(1 - kubelet_volume_stats_available_bytes{namespace="$namespace", persistentvolumeclaim=~"data-$release-[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="$namespace", persistentvolumeclaim=~"data-$release-[0-9]+"}) > 0.9
     for: 10m
     severity: critical
-    summary: The volume of the history is more than 90 % full.
-    help: When it is full, nothing is collected any more. Expand the volume, or keep fewer days.
+    summary: The Prometheus volume is more than 90 % full.
+    help: When it is full, no more metrics are collected. Expand the volume, or shorten the retention.

@@ -11,7 +11,7 @@ panels:
     unit: perSecond
     queries:
       - {label: samples, expression: 'sum(rate(prometheus_tsdb_head_samples_appended_total{namespace="$namespace", pod=~"$release-[0-9]+"}[5m]))'}
-  - title: History on disk
+  - title: Storage used
     kind: area
     unit: bytes
     queries:

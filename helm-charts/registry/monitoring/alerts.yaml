@@ -9,5 +9,5 @@ alerts:
     expression: max(1 - kubelet_volume_stats_available_bytes{namespace="$namespace", persistentvolumeclaim=~"data-$release-[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="$namespace", persistentvolumeclaim=~"data-$release-[0-9]+"}) > 0.85
     for: 10m
     severity: warning
-    summary: The volume of the registry is more than 85 % full.
+    summary: The registry's volume is more than 85 % full.
     help: When it is full, builds fail. Expand the volume, or delete images and run Collect garbage.

@@ -15,5 +15,5 @@ alerts:
     expression: max(metrics_job_driver_jvm_heap_usage_Value{namespace="$namespace", pod=~"$release-[0-9a-f]{8,10}-.*"}) > 0.95
     for: 10m
     severity: warning
-    summary: The memory of the driver is nearly used up.
+    summary: The driver is almost out of memory.
     help: The program collects more data than fits. Increase driver.resources.memory, or write results instead of collecting them.

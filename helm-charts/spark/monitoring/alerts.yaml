@@ -15,7 +15,7 @@ alerts:
     expression: max(metrics_master_waitingApps_Value{namespace="$namespace", pod=~"$release-master-.*"}) > 0
     for: 10m
     severity: warning
-    summary: An application waits for workers and gets none.
+    summary: An application is waiting for workers and cannot be scheduled.
     help: All cores are in use, or no worker has as much memory as the application requests. Add workers, or stop another application.
   - name: SparkConnectIsGone
     expression: absent(up{namespace="$namespace", pod=~"$release-connect-.*"} == 1)
@@ -27,7 +27,7 @@ alerts:
     expression: max(metrics_connect_driver_jvm_heap_usage_Value{namespace="$namespace", pod=~"$release-connect-.*"}) > 0.95
     for: 10m
     severity: warning
-    summary: The memory of Spark Connect is nearly used up.
+    summary: Spark Connect is almost out of memory.
     help: Open sessions and large results hold memory. Increase connect.resources.memory, or write results to a table instead of collecting them.
   - name: SparkWorkersAreBusy
     expression: sum(metrics_worker_coresFree_Value{namespace="$namespace", pod=~"$release-worker-.*"}) == 0 and max(metrics_connect_driver_DAGScheduler_stage_waitingStages_Value{namespace="$namespace", pod=~"$release-connect-.*"}) > 0

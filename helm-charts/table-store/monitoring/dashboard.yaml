@@ -8,7 +8,7 @@ panels:
     id: requests
     kind: area
     unit: perSecond
-    help: The mean of five minutes.
+    help: Averaged over five minutes.
     queries: [{label: requests, expression: 'sum(extenddb_requests_per_second{namespace="$namespace", pod=~"$release-[a-z0-9]+-[a-z0-9]+"})'}]
   - title: Failed requests
     id: failed-requests

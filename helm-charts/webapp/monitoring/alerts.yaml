@@ -9,5 +9,5 @@ alerts:
     expression: max(container_memory_working_set_bytes{namespace="$namespace", pod=~"$release-[a-z0-9]+-[a-z0-9]+", container="web"}) / max(kube_pod_container_resource_limits{namespace="$namespace", pod=~"$release-[a-z0-9]+-[a-z0-9]+", container="web", resource="memory"}) > 0.95
     for: 10m
     severity: warning
-    summary: A pod of the app has nearly used up its memory.
-    help: At the limit it is killed. Increase resources.memory, or start fewer processes in each pod.
+    summary: A pod of the app is almost out of memory.
+    help: At the limit it is OOM-killed. Increase resources.memory, or start fewer processes in each pod.
