@@ -51,6 +51,7 @@ schema: tools ## Write the API's description, the browser app's types from it, a
 	$(PY) -m anywhere.lib.api.reference
 	$(PY) -m anywhere.cli.reference >docs/reference/commands.md
 	$(PY) -m scripts.managed_table
+	$(PY) -m scripts.package_list
 	@if [ -f frontend/package.json ]; then cd frontend && npm run --silent api --if-present; fi
 
 lock: ## Pin the Python packages again (needs uv)

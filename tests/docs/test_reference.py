@@ -7,6 +7,7 @@ import re
 import yaml
 
 from anywhere.cli import reference as commands
+from scripts import package_list
 from tests.api.cases import ADMINISTRATOR, CASES, CHANGE, OPERATE, OWN, REVEAL
 from tests.docs.pages import ROOT
 
@@ -119,6 +120,10 @@ def test_roles_are_those_that_the_api_asks_for():
 def test_the_list_of_commands_is_that_of_the_command():
     """When this fails, run `make schema`."""
     assert commands.markdown() == (REFERENCE / "commands.md").read_text()
+
+
+def test_the_list_of_packages_is_that_of_the_charts():
+    assert package_list.PAGE.read_text() == package_list.page(), "run make schema"
 
 
 def test_the_commands_speak_of_connecting_a_cluster_as_the_glossary_does():
