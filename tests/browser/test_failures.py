@@ -139,7 +139,7 @@ def test_after_a_failed_change_the_header_says_what_runs_and_offers_a_rollback(
     cluster = api.practice(org, "changes")
     service = api.finished(api.install(org, "postgresql", "orders", cluster))["subject"]["id"]
     api.behave(cluster, fail="image_pull")
-    failed = api.finished(api.call("PATCH", f"services/{service}/", {"values": {"replicas": 2}, "merge": True}))
+    failed = api.finished(api.call("PATCH", f"services/{service}/", {"values": {"replicas": 2}}))
     seat = sit()
     page = seat.open(f"/o/{org}/services/{service}")
     main = page.get_by_role("main")
@@ -147,6 +147,11 @@ def test_after_a_failed_change_the_header_says_what_runs_and_offers_a_rollback(
     expect(main.get_by_text(failed["error"]["title"])).to_have_count(1)
     note = page.get_by_role("region", name=operation_title("change", "orders", "failed", applied=failed["applied"]))
     expect(note.locator(".btn")).to_have_text(["Retry", "Roll back", "View details"])
+
+    note.get_by_role("link", name="View details").click()
+    expect(page.locator(".ways > li .btn")).to_contain_text(["Retry", "Roll back", "Change values", "without hooks"])
+    expect(page.locator(".cause, .steps").get_by_text(failed["error"]["title"])).to_have_count(1)
+    page.go_back()
 
     api.behave(cluster, fail=None)
     note.get_by_role("button", name="Roll back").click()

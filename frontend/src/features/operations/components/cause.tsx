@@ -11,10 +11,12 @@ import { Icon, VerdictIcon } from '../../../components/icon'
 import { useFollow } from '../../../lib/follow'
 import { faultSentence, isProgramFault } from '../../../lib/operations'
 import { isRetryAction, useRetry } from '../../../lib/retry'
+import { useRollbackTarget } from '../../../lib/revisions'
 import { historyPage } from '../../../lib/services'
 import { useMayChange, useMayOperate } from '../../../lib/session'
 import { serviceQuery, stackQuery } from '../../../lib/subjects'
 import { useRollback } from '../api/rollback'
+import { addedDetail, orderedRemedies } from '../rules/failure'
 import { supportText } from '../rules/support'
 import { operationTexts } from '../rules/texts'
 
@@ -78,6 +80,7 @@ function NextStep({
     enabled: operation.subject.type === 'stack' && way.action === 'change',
   }).data
   const service = useSubject(operation)
+  const revision = useRollbackTarget(operation)
   const member = stack?.members.find((each) => each.member === failed)
   const variant = first ? ('main' as const) : ('plain' as const)
   const button = () => {
@@ -175,7 +178,7 @@ function NextStep({
           Open the service
         </ButtonLink>
       )
-    const { revision } = way
+
     if (way.action === 'rollback' && revision !== undefined)
       return (
         <Button variant={variant} busy={rollback.isPending} onClick={() => follow(rollback.mutateAsync({ revision }))}>
@@ -261,6 +264,7 @@ export function Cause({ operation, org }: { operation: Operation; org: string })
   const rollback = useRollback(operation)
   const problem = operation.error
   if (!problem) return null
+  const detail = addedDetail(problem)
   return (
     <section className="cause stack" aria-labelledby="why">
       <div className="row top-row">
@@ -269,7 +273,7 @@ export function Cause({ operation, org }: { operation: Operation; org: string })
         </span>
         <div className="grow">
           <h2 id="why">{problem.title}</h2>
-          {problem.detail && <p className="dim break">{problem.detail}</p>}
+          {detail && <p className="dim break">{detail}</p>}
           <Fault operation={operation} problem={problem} org={org} />
           {problem.kept && (
             <p className="small">
@@ -285,7 +289,7 @@ export function Cause({ operation, org }: { operation: Operation; org: string })
             <p className="small dim">Ask an owner or a member for the steps that have no button.</p>
           )}
           <ul className="ways">
-            {problem.next.map((way, index) =>
+            {orderedRemedies(problem.next).map((way, index) =>
               mayTake(way) ? (
                 <NextStep
                   key={way.action + index}

@@ -51,7 +51,9 @@ export function Steps({ operation, org }: { operation: Operation; org: string })
           )}
           <div>
             {row.tone === 'now' || row.tone === 'bad' ? <b>{row.title}</b> : row.title}
-            {row.detail && <p className="break">{row.detail}</p>}
+            {row.detail && !(operation.state === 'failed' && row.detail === operation.error?.title) && (
+              <p className="break">{row.detail}</p>
+            )}
             {row.manifest && <CodeBlock text={row.manifest} label="manifest" />}
             {row.operation && <Inside id={row.operation} org={org} live={row.tone === 'now'} />}
           </div>

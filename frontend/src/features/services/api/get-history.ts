@@ -1,15 +1,7 @@
-/** The revisions of a service, newest first. */
-import { infiniteQueryOptions, queryOptions } from '@tanstack/react-query'
+/** The revisions of a service, newest first, page by page. */
+import { infiniteQueryOptions } from '@tanstack/react-query'
 import { api, nextCursor } from '../../../api/client'
 
-export const historyQuery = (service: string) =>
-  queryOptions({
-    queryKey: ['service', service, 'history'],
-    queryFn: async ({ signal }) =>
-      (await api.get('/services/{id}/history/', { path: { id: service }, signal })).results,
-  })
-
-/** The same, page by page. */
 export const wholeHistoryQuery = (id: string) =>
   infiniteQueryOptions({
     queryKey: ['service', id, 'history', 'pages'],

@@ -3,6 +3,7 @@ import { type ReactElement, useState } from 'react'
 import type { Operation, Service } from '../../../api/types'
 import { Button, ButtonLink } from '../../../components/button'
 import { operationTitle } from '../../../lib/operations'
+import { useRollbackTarget } from '../../../lib/revisions'
 import { useMayChange, useMayOperate } from '../../../lib/session'
 import { useDialog } from '../use-dialog'
 import { RollbackDialog } from './rollback-dialog'
@@ -18,9 +19,8 @@ export function FailureNote({
 }): ReactElement {
   const { open } = useDialog()
   const [isRollingBack, setRollingBack] = useState(false)
-  const remedies = operation.error?.next ?? []
-  const canRetry = useMayOperate() && remedies.some(({ action }) => action === 'retry')
-  const revision = remedies.find(({ action }) => action === 'rollback')?.revision
+  const canRetry = useMayOperate() && operation.error?.next.some(({ action }) => action === 'retry')
+  const revision = useRollbackTarget(operation)
   const canRollBack = useMayChange() && revision !== undefined
   const hasFailed = operation.state === 'failed'
   return (

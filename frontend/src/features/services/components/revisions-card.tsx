@@ -9,8 +9,8 @@ import { TableHead } from '../../../components/table-head'
 import { TimeAgo } from '../../../components/time'
 import { Verdict } from '../../../components/verdict'
 import { kindLabel } from '../../../lib/operations'
+import { historyQuery } from '../../../lib/revisions'
 import { useMayChange } from '../../../lib/session'
-import { historyQuery } from '../api/get-history'
 import { RollbackDialog } from './rollback-dialog'
 
 const newest = 4

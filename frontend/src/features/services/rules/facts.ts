@@ -39,7 +39,7 @@ export const hasUnfinishedRequest = ({ state, operation }: Pick<Service, 'state'
  */
 export function headerFacts(
   service: Service,
-  workloads: Pick<ServiceObjects['workloads'][number], 'component' | 'ready'>[] = [],
+  workloads: Pick<ServiceObjects['workloads'][number], 'component' | 'title' | 'ready'>[] = [],
   revisions: Pick<Revision, 'status' | 'plan' | 'version' | 'server_version'>[] = [],
 ): { size: string; version: string; serverVersion: string; requested: string } {
   if (!hasUnfinishedRequest(service) || !service.installed || service.desired.suspended)
@@ -53,7 +53,10 @@ export function headerFacts(
   const size = [planText(plan)]
   const requested = plan === service.desired.plan ? [] : [planText(service.desired.plan)]
   for (const part of service.scaling) {
-    const own = workloads.filter(({ component }) => component === part.component)
+    // The only workload of a package may have no component label.
+    const own = workloads.filter(({ component, title }) =>
+      component ? component === part.component : one(title) === one(part.title),
+    )
     const ready = own.reduce((sum, workload) => sum + workload.ready, 0)
     if (own.length > 0) size.push(partText(ready, part))
     if (ready !== desiredOf(service, part)) requested.push(partText(desiredOf(service, part), part))
