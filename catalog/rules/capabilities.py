@@ -18,7 +18,7 @@ CAPABILITIES = {  # title and meaning, by the key in `unmanaged`
     "bindingLogins": ("Login per binding", "Each web app, job or Spark service that you bind gets its own login."),
     "rotation": ("Password rotation", "A user's password is replaced while the bound services keep working."),
     "backups": ("Backups", "On a schedule and on demand, once backup storage is set up."),
-    "comparedRestore": ("Restore validation", "A backup records a count of its data; a test restore fails with less."),
+    "comparedRestore": ("Restore validation", "A test restore fails if it finds less data than the backup recorded."),
     "failover": ("Failover", "In plans with several servers, the service fails over when one is lost."),
     "rebuild": ("Rebuild", "In every plan with failover, a member can be rebuilt from the others."),
     "growth": ("Plan upgrades", "A service can change from the smallest plan to larger ones."),

@@ -3,7 +3,6 @@ import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { PackageCard } from '../../../api/types'
 import { Badges } from '../../../components/badges'
-import { Tested } from '../../../components/tested'
 import { useVerifications, VerifiedOn } from '../../../components/verified-on'
 import type { Destination } from '../../../lib/destination'
 import { referenceOf } from '../../../lib/packages'
@@ -41,7 +40,7 @@ export function Card({ org, item, destination, heading }: CardProps): ReactEleme
     ...(isVerified ? [<VerifiedOn key="on" {...place} />] : []),
     ...item.badges.filter((name) => name !== 'deprecated' && !isUsual).map(badge),
     ...(item.kind === 'stack' ? [tag(catalogTexts.members(item.members.length))] : []),
-    ...promises.map((promise) => <Tested key={promise} promise={promise} />),
+    ...promises.map(tag),
   ]
   const byline = isGroup ? `${publishers} providers` : isUsual ? null : item.provider.name
   const face = <CardFace item={item} heading={heading} byline={byline} badges={badges} />

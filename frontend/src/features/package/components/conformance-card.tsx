@@ -1,7 +1,7 @@
 /** The result of the conformance suite that the provider has published with this version. */
 import type { ReactElement } from 'react'
 import type { Package } from '../../../api/types'
-import { Tested } from '../../../components/tested'
+import { Icon } from '../../../components/icon'
 import { Moment } from '../../../components/time'
 import { conformanceTexts as texts } from '../rules/texts'
 
@@ -17,13 +17,16 @@ export function ConformanceCard({ result }: { result: NonNullable<Package['confo
       <div className="pad stack" style={{ '--gap': 'var(--aw-2)' }}>
         <div className="badges">
           {result.promises.map((promise) => (
-            <Tested key={promise} promise={promise} />
+            <span key={promise} className="tag">
+              <Icon name="check" />
+              {promise}
+            </span>
           ))}
         </div>
         <p className="small dim">{texts.how(result.plan_title)}</p>
         {result.caveats.length > 0 && (
           <div className="prose">
-            <h3>Caveats</h3>
+            <b>Caveats</b>
             <ul>
               {result.caveats.map((caveat) => (
                 <li key={caveat}>{caveat}</li>

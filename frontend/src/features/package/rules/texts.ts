@@ -45,7 +45,7 @@ export const managementTexts = {
 export const conformanceTexts = {
   title: 'Test results',
   how: (plan: string) =>
-    `Tested by its provider on the ${plan} plan. A test client wrote throughout each test, and then checked that no ` +
-    'acknowledged write was lost.',
+    `Tested by its provider on the ${plan} plan. A test client wrote throughout each test, and then looked for every ` +
+    'acknowledged write.',
   outcomes: { passed: 'Passed', failed: 'Failed', not_checked: 'Not run' },
 }
