@@ -5,6 +5,7 @@ from itertools import takewhile
 
 import typer
 
+from anywhere.cli.commands import HELP_OPTIONS
 from anywhere.cli.data.imports import StartByDefault
 from anywhere.cli.reference import app
 
@@ -17,7 +18,7 @@ def options_of(command):
 
 def wrong_in_anywhere(words):
     """Return the subcommand or option among these words that `anywhere` does not know."""
-    command, options = COMMAND, options_of(COMMAND) | {"--help"}
+    command, options = COMMAND, options_of(COMMAND) | set(HELP_OPTIONS)
     for word in takewhile("--".__ne__, words):
         if word.startswith("-") and word != "-":
             if word.partition("=")[0] not in options:

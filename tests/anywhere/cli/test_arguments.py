@@ -7,7 +7,7 @@ import pytest
 import typer
 
 from anywhere.cli.arguments import command_of, global_options_first, split_arguments
-from anywhere.cli.commands import application
+from anywhere.cli.commands import application, subcommands
 from anywhere.cli.lib.errors import of_problem
 from anywhere.lib.installation import python_path
 
@@ -45,18 +45,32 @@ def test_the_command_begins_at_the_first_word_that_is_no_global_option(given, co
     assert command_of(given.split()) == command.split()
 
 
-def test_the_list_of_commands_is_whole_although_it_loads_none():
+def help_of(word):
+    """Return the help on one line, and the modules that printing it has loaded."""
     program = "import atexit, sys; atexit.register(lambda: print(*sys.modules, file=sys.stderr)); "
     program += "from anywhere.cli.__main__ import main; main()"
     environment = {"PYTHONPATH": python_path()}
     done = subprocess.run(
-        [sys.executable, "-c", program, "--help"], env=environment, capture_output=True, text=True, check=True
+        [sys.executable, "-c", program, word], env=environment, capture_output=True, text=True, check=True
     )
-    listed = " ".join(done.stdout.replace("-\n", "-").split())
+    return " ".join(done.stdout.replace("-\n", "-").split()), set(done.stderr.split())
+
+
+def test_the_list_of_commands_is_whole_although_it_loads_none():
+    listed, loaded = help_of("help")
     for name, command in typer.main.get_command(application()).commands.items():
         assert f" {name} {command.short_help or command.help} " in listed
-    assert listed.index("Every day: status") < listed.index(" deploy ") < listed.index("The portal: up")
-    assert not set(done.stderr.split()) & {"anywhere.cli.services.services", "httpx2", "pydantic", "yaml"}
+    assert listed.index("Everyday commands: list") < listed.index(" deploy ") < listed.index("The portal: up")
+    assert not loaded & {"anywhere.cli.services.services", "httpx2", "pydantic", "yaml"}
+
+
+@pytest.mark.parametrize("option", ["--help", "-h"])
+def test_the_short_help_has_the_common_commands_and_leads_to_the_others(option):
+    listed, loaded = help_of(option)
+    shown = {name for name, summary in subcommands(()).items() if f" {name} {summary} " in listed}
+    assert {"list", "restart", "scale", "whoami", "help", "install", "up"} <= shown and len(shown) <= 26
+    assert "`anywhere help` lists all commands" in listed
+    assert not loaded & {"anywhere.cli.services.services", "anywhere.cli.suggestions", "httpx2", "pydantic", "yaml"}
 
 
 def test_a_command_of_a_group_is_built_without_the_others():

@@ -331,7 +331,7 @@ def test_metrics_show_current_usage_and_list_the_panels(serve):
     shown, stderr = start(server, "metrics", "shop").communicate(timeout=30)
     *figures, [panels], [way] = cells(shown)
     assert figures == [
-        ["WHAT", "USED", "REQUESTED", "LIMIT"], ["CPU", "0.2 cores", "0.5 cores", "–"], ["Memory", "–", "–", "–"],
+        ["RESOURCE", "USED", "REQUESTED", "LIMIT"], ["CPU", "0.2 cores", "0.5 cores", "–"], ["Memory", "–", "–", "–"],
         ["data-0", "1 GiB", "2 GiB"], ["Restarts", "3"], [""],
     ]  # fmt: skip
     assert panels.endswith(" cpu") and way.endswith("anywhere metrics shop --panel cpu")
@@ -351,7 +351,7 @@ def test_a_panel_is_a_table_with_sparklines_that_keep_gaps(serve):
     server = serve(metrics_of_shop("ready", panel("seconds", *lines)))
     shown, _ = start(server, "metrics", "shop", "--panel", "cpu", "--range", "6h").communicate(timeout=30)
     assert cells(shown) == [
-        ["CPU"], ["SERIES", "NOW", "LEAST", "MOST", "LAST 6h"], ["a", "4 s", "0 s", "4 s", "▁ ▅█"],
+        ["CPU"], ["SERIES", "NOW", "MIN", "MAX", "LAST 6h"], ["a", "4 s", "0 s", "4 s", "▁ ▅█"],
         ["Limit", "8 s", "8 s", "8 s"],
     ]  # fmt: skip
     assert "range=6h&panel=cpu" in server.seen[-1][0]

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from anywhere.cli.lib.errors import cluster_needed
+from tests.support import forked
 from tests.support.command_line import CommandLine
 
 pytestmark = pytest.mark.release("commands")
@@ -137,6 +138,41 @@ def test_a_failed_install_says_why_and_exits_with_1(aw: CommandLine):
     assert line.rstrip().endswith(operation["error"]["title"])
     aw.run("operations", "show", listed[0]["id"], code=1)
     aw.run("services", "uninstall", "broken", "--wait")
+
+
+def test_a_failed_change_has_its_cause_once_and_is_undone_by_the_command_that_it_prints(aw: CommandLine):
+    aw.json("install", "postgresql", "orders", "--cluster", "try", "--wait")
+    aw.json("services", "change", "orders", "--set", "resources.cpu=150m", "--wait")
+    worked = aw.json("services", "values", "orders")["values"]
+    aw.run("clusters", "simulate", "try", "image_pull")
+    try:
+        failed = forked.run(("services", "change", "orders", "--set", "replicas=2", "--wait"), aw.env, "", 240)
+    finally:
+        aw.run("clusters", "simulate", "try", "none")
+    error = aw.json("operations", "list", "--service", "orders")[0]["error"]
+    assert (failed.returncode, failed.stderr.count(error["title"])) == (1, 1)
+    commands = [line.split()[1:] for line in failed.stderr.splitlines() if line.startswith("  anywhere ")]
+    retry, rollback, skip = commands
+    assert (retry, skip) == (["services", "retry", "orders"], ["services", "retry", "orders", "--skip-hooks"])
+    aw.run(*rollback, "--wait")
+    assert aw.json("services", "values", "orders")["values"] == worked
+    aw.run("uninstall", "orders", "--wait")
+
+
+def test_the_commands_of_other_tools_work(aw: CommandLine):
+    aw.json("install", "valkey", "habit", "--cluster", "try", "--wait")
+    for words in ("list", "ls", "ps", "get services", "service list", "services ls"):
+        assert "habit" in [one["name"] for one in aw.json(*words.split())]
+    assert aw.json("describe", "habit")["name"] == "habit"
+    assert [one["name"] for one in aw.json("list", "clusters")] == ["try"]
+    assert aw.json("restart", "habit", "--wait")["kind"] == "restart"
+    assert aw.json("scale", "habit", "0", code=4) == aw.json("services", "scale", "habit", "0", code=4)
+    assert aw.json("whoami") == aw.json("account")
+    assert all(part in aw.run("whoami") for part in (aw.portal.address, "owner@example.com", "organization commands"))
+    for words in ("delete habit", "rm habit", "service uninstall habit", "uninstal habit"):
+        aw.run(*words.split(), code=2)
+    assert aw.json("operations", "list", "--service", "habit")[0]["kind"] == "restart"
+    aw.run("uninstall", "habit", "--wait")
 
 
 def test_an_operation_is_cancelled(aw: CommandLine):

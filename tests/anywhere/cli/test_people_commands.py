@@ -20,7 +20,7 @@ def test_a_person_joins_works_and_is_disabled(aw: CommandLine, tmp_path: Path):
     eve = copy.copy(aw)
     eve.env = {**aw.env, "ANYWHERE_CONFIG": str(tmp_path / "eve.json")}
     account = ("--server", aw.portal.address, "--email", EVE)
-    assert "No mail is sent" in aw.run("organizations", "invite", EVE, "--role", "viewer")
+    assert "No email is sent" in aw.run("organizations", "invite", EVE, "--role", "viewer")
     with receivers.mailbox() as box:
         aw.run("admin", "mail", "set", "127.0.0.1", f"--port={box.port}", "--security=off", "--sender=a@example.com")
         aw.run("admin", "mail", "test")

@@ -35,7 +35,7 @@ def status() -> int:
     output.table(("PROCESS", "VERSION", "STATE", "SEEN"), rows, "No process was seen yet.")
     output.out.print()
     for name, text in _facts(found):
-        output.out.print(Text(f"{name:<12}{text}"))
+        output.out.print(Text(f"{name:<15}{text}"))
     return code
 
 
