@@ -27,8 +27,7 @@ CONNECT_SECONDS, OPERATION_SECONDS = 10, 600
 
 def connect(client: Client, context: Context, home: Home) -> str:
     """Connect the cluster unless its connection works, and return its name; raise CliError with the cause."""
-    key = f"{context.name} {context.server}"
-    known = home.read_json(STATE).get("clusters", {})
+    key, known = _key(context), home.read_json(STATE).get("clusters", {})
     clusters = list(client.pages(f"{client.org}clusters/"))
     former = next((one for one in clusters if one["id"] == known.get(key) and one["state"] == "registered"), None)
     check_reachable(context)
@@ -41,6 +40,15 @@ def connect(client: Client, context: Context, home: Home) -> str:
     joined = _join(client, context, home, next(name for name in names if name not in taken))
     home.write_json(STATE, home.read_json(STATE) | {"clusters": known | {key: joined}})
     return str(client.get(f"clusters/{joined}/")["name"])
+
+
+def was_connected(context: Context, home: Home) -> bool:
+    """Return whether an earlier start has connected the context."""
+    return _key(context) in home.read_json(STATE).get("clusters", {})
+
+
+def _key(context: Context) -> str:
+    return f"{context.name} {context.server}"
 
 
 def check_reachable(context: Context) -> None:

@@ -30,15 +30,20 @@ OVERRIDING = ("ANYWHERE_SERVER", "ANYWHERE_TOKEN")
 def welcome(options: Options, home: Home, context: str) -> None:
     """Sign in, connect or list, and print the commands to run next."""
     report("")
-    signed_in = _sign_in(options, home, is_needed=bool(context))
-    if not context:
+    chosen = contexts.find().choose(context) if context else None
+    is_new = chosen is not None and not cluster.was_connected(chosen, home)
+    signed_in = _sign_in(options, home, is_needed=is_new)
+    if chosen is None:
         if not (signed_in and _has_real_cluster(signed_in)):
             report(offer(contexts.find(), is_make="MAKELEVEL" in os.environ))
+        return
+    if signed_in is None and not is_new:
+        report(f"The context {context} was connected at an earlier start. Without a sign-in, it is not checked.")
         return
     try:
         if signed_in is None:
             raise CliError("The command line is not signed in", "Sign in as shown above, then start Anywhere again.")
-        name = cluster.connect(signed_in.client, contexts.find().choose(context), home)
+        name = cluster.connect(signed_in.client, chosen, home)
     except CliError as error:
         report(f"✗ The context {context} could not be connected. {error.title.rstrip('.')}.\n  {error.detail}")
         report("Anywhere keeps running.")

@@ -73,8 +73,11 @@ def test_a_context_is_connected_only_when_asked_and_only_once(person: Newcomer, 
     (portal.home / "state.json").write_text(json.dumps(state | {"clusters": {}}))  # as if connected in the browser
     with person.up("--cluster", ARN, until=CONNECTED):
         assert clusters(person) == [("shop", "registered")]
+        assert (person.folder / "config/anywhere/config.json").read_text() == saved
+        person.run("logout")
+    with person.up("--cluster", ARN, until="connected at an earlier start") as portal:
+        assert "login --server" in portal.output
     assert (person.folder / "kubeconfig").read_bytes() == written
-    assert (person.folder / "config/anywhere/config.json").read_text() == saved
 
 
 def test_a_sign_in_to_another_portal_stays(person: Newcomer, simulator: Portal) -> None:
