@@ -1,6 +1,6 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { HttpResponse, http, type JsonBodyType } from 'msw'
-import type { Operation, PlanResult, Removal, Service } from '../../api/types'
+import type { Operation, PlanResult, Remedy, Removal, Service } from '../../api/types'
 import { formTexts } from '../../lib/form/texts'
 import { operationVerbs, sharedTexts } from '../../lib/texts'
 import { violations } from '../../test/axe'
@@ -226,7 +226,7 @@ describe('the overview', () => {
       operation: {
         ...started('o7', 'install'),
         state: 'failed',
-        error: { title: 'Quota exceeded' },
+        error: { title: 'Quota exceeded', next: [] as Remedy[] },
       } as Operation,
     })
     renderAt('/o/tern/services/s1/settings')
@@ -286,7 +286,11 @@ describe('the overview', () => {
   })
   test('links from a failed operation to the recovery actions', async () => {
     given({
-      operation: { ...started('o7', 'change'), state: 'failed', error: { title: 'Quota exceeded' } } as Operation,
+      operation: {
+        ...started('o7', 'change'),
+        state: 'failed',
+        error: { title: 'Quota exceeded', next: [] as Remedy[] },
+      } as Operation,
     })
     renderAt('/o/tern/services/s1')
     expect(await screen.findByText('Quota exceeded')).toBeInTheDocument()
