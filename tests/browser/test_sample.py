@@ -50,7 +50,7 @@ def check_the_managed_service(taken: Seat, api: Api, org: str) -> None:
         assert_accessible(taken)
         page.go_back()
     provider = api.call("GET", f"organizations/{org}/sample/")["grant"]["provider"]
-    assert api.call("GET", f"catalog/packages/{provider}/valkey/")["listing"] == "organization"
+    assert api.call("GET", f"providers/{provider}/packages/valkey/")["listing"] == "organization"
     assert not api.call("GET", "providers/anywhere/packages/valkey/management/")["is_offered"]
 
 
