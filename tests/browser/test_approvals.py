@@ -26,7 +26,7 @@ def test_each_approves_what_the_other_requests(api, portal, sit, tmp_path):
     page.get_by_role("button", name="Require approval").click()
     expect(page.get_by_role("button", name="Stop requiring approval")).to_be_visible()
     seat.open(f"/o/{org}/catalogue/valkey/install")
-    expect(page.get_by_text("A second person must approve an install")).to_be_visible(timeout=WAIT)
+    expect(page.get_by_text(re.compile("An install on .+ requires approval"))).to_be_visible(timeout=WAIT)
     page.get_by_role("button", name="Install").last.click()
     page.get_by_role("link", name="Open the request").click()
     expect(page.get_by_role("button", name="Withdraw")).to_be_visible()

@@ -124,8 +124,8 @@ def test_the_registry_is_set_and_its_password_is_kept(sit: Callable[..., Seat], 
     first |= {
         "Proxy": "http://me:hush@proxy.test:3128",
         "Host": "mirror.test",
-        "Its user": "ro",
-        "Its password": SECRET,
+        "Registry user": "ro",
+        "Registry password": SECRET,
     }
     for registry, fields in (("images.test/a", first), ("images.test/b", {"Variables of every build": "B"})):
         page.get_by_role("button", name="Build settings").click()

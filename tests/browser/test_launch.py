@@ -18,6 +18,6 @@ def test_a_launch_link_fills_in_the_form_after_the_sign_in(sit: Callable[..., Se
     sign_in(page)
     expect(page.get_by_text("This link launches")).to_contain_text("https://git.example.org/team/course.git")
     expect(page.get_by_label("Branch, tag or commit")).to_have_value("1.10")
-    expect(page.get_by_label("Build its environment")).to_be_checked()
+    expect(page.get_by_label("Build an image from the repository")).to_be_checked()
     seat.settle()
     assert seat.overflow() <= 0 and seat.violations("dark") == []

@@ -48,7 +48,7 @@ def test_a_provider_offers_management_and_repairs_a_service(api: Api, sit: Calla
     customer.get_by_label("Maximum replicas").fill("3")
     submit_dialog(customer, "Save")
 
-    needs = provider_seat.open("/p/keeper").get_by_role("region", name="Needs you")
+    needs = provider_seat.open("/p/keeper").get_by_role("region", name="Needs attention")
     api.behave(cluster, fail="crash_loop")
     api.finished(api.call("POST", f"services/{service}/restart/", {}))
     needs.get_by_role("button", name="Acknowledge").click(timeout=ALERT_TIMEOUT)

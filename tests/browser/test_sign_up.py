@@ -53,7 +53,7 @@ def test_a_visitor_gets_from_a_package_to_its_install_form(
     with seat(browser, open_portal.address) as ada, seat(browser, open_portal.address) as administrator:
         page = ada.open("/catalogue")
         problems = layout_problems(ada, tmp_path / "catalogue")
-        page.locator("a[href='/catalogue/anywhere/kafka']").click()
+        page.locator("a[href='/catalogue/anywhere/kafka']").first.click()
         page.get_by_text("73.00").first.wait_for()
         problems += layout_problems(ada, tmp_path / "package")
         page.get_by_role("link", name="Choose").first.click()
