@@ -120,7 +120,7 @@ function PackageSection({
           <HealthTally counts={healthCounts(entry)} />
           {entry.versions.length > 0 && (
             <>
-              <h3>Installs and health by version</h3>
+              <h3>Installs and health by package version</h3>
               {adoption && adoption.installs > 0 && <p className="small dim">{adoptionText(adoption)}</p>}
               <Versions entry={entry} />
               {adoption && <VersionWeeks adoption={adoption} versions={entry.versions.map((each) => each.version)} />}
