@@ -9,11 +9,12 @@ import { useMayChange } from '../../../lib/session'
 import { type EndpointLine, endpointLines } from '../rules/connect'
 import { serviceTexts } from '../rules/texts'
 import { useDialog } from '../use-dialog'
-
+import { useService } from '../use-service'
 import { DnsRecords } from './dns-records'
 
 /** A link if the address is a web page. */
 export function AddressRow({ line }: { line: EndpointLine }): ReactElement {
+  const { service } = useService()
   return (
     <div className="end-pt">
       <span className="faint">{line.title}</span>
