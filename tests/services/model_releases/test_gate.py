@@ -85,7 +85,7 @@ def test_edits_and_rollbacks_do_not_bypass_the_gate(gate: GatedService) -> None:
     assert (gate.history[2:], gate.alerts()) == ([{"1": 100, "2": 0}, {"1": 100}], ["model.not_promoted"])
     (live,) = gate.service.values["models"]
     for values in ({"models": [{**live, "uri": "s3://files/other/"}]}, {"promotion": None}):
-        with pytest.raises(ChangeRefused, match="(?i)go-live rules"):
+        with pytest.raises(ChangeRefused, match="(?i)promotion rules"):
             gate.edit(**values)
     gate.edit(models=[{**live, "memory": "2Gi"}])
     request_rollback(gate.service, gate.bob, 1)
@@ -168,7 +168,7 @@ def test_drift_starts_the_job_once_in_a_cooldown(gate: GatedService) -> None:
 
 
 def test_a_gated_service_is_not_copied_without_its_versions(gate: GatedService) -> None:
-    with pytest.raises(CannotCopy, match="(?i)go-live rules"):
+    with pytest.raises(CannotCopy, match="(?i)promotion rules"):
         request_copy(gate.service, gate.alice, factories.cluster(gate.organization))
 
 
