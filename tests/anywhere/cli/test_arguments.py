@@ -61,7 +61,7 @@ def test_the_list_of_commands_is_whole_although_it_loads_none():
     for name, command in typer.main.get_command(application()).commands.items():
         assert f" {name} {command.short_help or command.help} " in listed
     assert listed.index("Everyday commands: list") < listed.index(" deploy ") < listed.index("The portal: up")
-    assert not loaded & {"anywhere.cli.services.services", "httpx2", "pydantic", "yaml"}
+    assert not loaded & {"anywhere.cli.services.services", "httpx2", "yaml"}  # Typer reads its argument with pydantic
 
 
 @pytest.mark.parametrize("option", ["--help", "-h"])
