@@ -160,7 +160,7 @@ def test_settings_win_and_a_member_of_a_workspace_is_installed_from_its_top():
         ({"composer.json": "{}", "package.json": "{}"}, "This is PHP"),
         ({"Gemfile": ""}, "This is Ruby"),
         ({"Dockerfile": "FROM a\n\nCOPY --chown=b dist/api api", "package.json": "{}"},
-         "Line 3 of Dockerfile copies dist/api, .* --builder node"),
+         "Line 3 of Dockerfile copies dist/api, .* [(]--builder node[)]"),
         ({"Dockerfile": "FROM a\nCOPY go.mod go.sum ./", "go.mod": ""}, "copies go.sum"),
         ({"api/go.mod": "", "apps/web/package.json": ""}, "--subfolder api, --subfolder apps/web"),
         ({"package.json": '{\n"a": 1,\n}'}, "of package.json is not valid JSON"),
