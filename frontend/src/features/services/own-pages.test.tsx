@@ -46,7 +46,7 @@ test('a new variable needs a free name, and a secret is neither emptied nor made
   expect(sent.map(({ body }) => body)).toEqual([{ values: { env: { MODE: 'slow' }, secrets: { KEY: 'new' } } }])
 })
 
-test('the overview of a model has the waiting sign-off, the first snippet and the traffic', async () => {
+test('the overview of a model has the pending approval, the first snippet and the traffic', async () => {
   answerService({ ...service, has_model_versions: true, installed: true })
   answer('get', 'services/s1/connect/', {
     endpoints: [{ name: 'http', host: 'prices.svc', port: 8080, scope: 'inside' }],
@@ -58,7 +58,7 @@ test('the overview of a model has the waiting sign-off, the first snippet and th
     results: [4, 3].map((number) => ({ id: `v${number}`, number, approvals: [], approvals_missing: number - 3 })),
   })
   renderAt(address)
-  expect(await screen.findByText('Version 4 is waiting for sign-off.')).toBeInTheDocument()
+  expect(await screen.findByText('Version 4 is waiting for approval.')).toBeInTheDocument()
   expect(screen.getByRole('link', { name: 'Review it' })).toHaveAttribute('href', `${address}/versions`)
   expect(screen.getByRole('region', { name: 'Example request' })).toHaveTextContent('the first request')
   expect(screen.getByRole('region', { name: 'Traffic' })).toHaveTextContent('Version 3')

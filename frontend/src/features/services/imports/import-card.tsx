@@ -77,7 +77,7 @@ function Steps({ service, org, latest }: ServiceProps & { latest: Import }): Rea
       <div className="row">
         {isIdle && stage === 'copied' && (
           <Button variant="main" onClick={() => setAsked('finish')}>
-            Finish
+            Cut over
           </Button>
         )}
         {isIdle && source && stage === 'checked' && (
