@@ -50,7 +50,7 @@ class ContainerLog:
         """Return the number of the first line printed at or after `moment`."""
         number = len(self.first) + max(0, int((moment - self.began - _SECOND) / _SECOND * self.rate) - 1)
         number = 0 if number == len(self.first) else number
-        while self.moment(number) < moment:
+        while (self.rate or number < len(self.first)) and self.moment(number) < moment:
             number += 1
         return number
 
@@ -92,9 +92,11 @@ def container_log(cluster: SimulatedCluster, pod: Obj, query: Mapping[str, str])
     fails = bool(run.get("exitCode")) if ended else will_crash(cluster, pod) and not row.get("ready")
     is_short = fails or pod["spec"].get("restartPolicy") != "Always" or one not in pod["spec"]["containers"]
     printed = restic.output(pod, run) or builds.output(pod, one["name"], run)
+    began, until = int(seconds(run.get("startedAt"))) * _SECOND, int(seconds(ended)) * _SECOND if ended else None
+    if not is_short and one is not next(c for c in everyone if c["image"] == one["image"]):
+        return ContainerLog(one["image"], (), began, until, 0.0)  # a sidecar on the server's image is not the server
     return ContainerLog(
-        one["image"], printed or images.log_lines(one["image"], fails, bool(ended) and is_short),
-        int(seconds(run.get("startedAt"))) * _SECOND, int(seconds(ended)) * _SECOND if ended else None,
+        one["image"], printed or images.log_lines(one["image"], fails, bool(ended) and is_short), began, until,
         0.0 if is_short else cluster.settings.log_rate, not printed,
     )  # fmt: skip
 
