@@ -5,7 +5,6 @@ from __future__ import annotations
 import base64
 import re
 import struct
-from html import escape
 
 MAX_BYTES = 64 * 1024
 MAX_IMAGE = 256 * 1024
@@ -63,14 +62,3 @@ def _kind_and_sides(image: bytes) -> tuple[str, tuple[int, ...]]:
     start = image[:4096].lower()
     is_svg = b"<svg" in start and b"html" not in start.partition(b"<svg")[0] and b"http://www.w3.org/2000/svg" in start
     return "svg+xml" if is_svg else "", (0,)
-
-
-def letter(title: str) -> str:
-    """Return a plain square with the title's first letter."""
-    first = escape((title.strip() or "?")[0].upper())
-    return (
-        '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 48 48" role="img">'
-        '<rect width="48" height="48" rx="10" fill="#5b6b7a"/>'
-        '<text x="24" y="33" font-family="sans-serif" font-size="26" font-weight="600" fill="#fff" '
-        f'text-anchor="middle">{first}</text></svg>'
-    )

@@ -29,7 +29,7 @@ export function ServiceHealthTable({
           <tr key={service.id}>
             <td>
               <div className="who">
-                <Tile name={service.package.name} title={service.package.title} iconUrl={service.package.icon_url} />
+                <Tile iconUrl={service.package.icon_url} />
                 <span>
                   <Link className="break" to="/o/$org/services/$id" params={{ org, id: service.id }}>
                     {service.name}

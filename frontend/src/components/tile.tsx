@@ -3,15 +3,7 @@ import './tile.css'
 import { type ReactElement, useState } from 'react'
 import { Icon } from './icon'
 
-export function Tile({
-  iconUrl,
-  size,
-}: {
-  name?: string
-  title?: string
-  iconUrl?: string
-  size?: 'sm' | 'lg'
-}): ReactElement {
+export function Tile({ iconUrl, size }: { iconUrl?: string; size?: 'sm' | 'lg' }): ReactElement {
   const [broken, setBroken] = useState<string>()
   const isShown = iconUrl && iconUrl !== broken
   return (

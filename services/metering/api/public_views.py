@@ -119,6 +119,6 @@ class PublicPackageIcon(ApiView):
     def get(self, request: ApiRequest) -> HttpResponse:
         """Return a sandboxed SVG; a placeholder for a package that is unknown or not public."""
         package = _packages(request.query_params.get("package", "")).first()
-        drawing = (icons.drawing_of(package) or icon.letter(package.title)) if package else icon.letter("Package")
+        drawing = icons.drawing_of(package) if package else icon.PLACEHOLDER
         headers = {"Content-Security-Policy": SANDBOX, "Cache-Control": "private, max-age=3600"}
         return HttpResponse(drawing, content_type="image/svg+xml", headers=headers)

@@ -130,9 +130,7 @@ function Head({ service, org, canConnect }: { service: Service; org: string; can
       title={service.name}
       state={service.state === 'present' && <Health service={service} />}
       crumbs={[{ label: 'Services', link: { to: '/o/$org/services', params: { org } } }]}
-      tile={
-        <Tile name={service.package.name} title={service.package.title} iconUrl={service.package.icon_url} size="lg" />
-      }
+      tile={<Tile iconUrl={service.package.icon_url} size="lg" />}
       acts={<ServiceActions service={service} org={org} canConnect={canConnect} />}
       lead={
         <>

@@ -109,7 +109,7 @@ function Row({ stack, member, org }: { stack: Stack; member: StackMember; org: s
     <tr>
       <td>
         <div className="who">
-          <Tile name={member.package.name} title={member.package.title} iconUrl={member.package.icon_url} />
+          <Tile iconUrl={member.package.icon_url} />
           <span>
             {name}
             <small>{member.title}</small>
@@ -198,7 +198,7 @@ function Ready({ stack, org }: { stack: Stack; org: string }): ReactElement {
       <PageHead
         title={stack.name}
         crumbs={[{ label: 'Stacks', link: { to: '/o/$org/stacks', params: { org } } }]}
-        tile={<Tile name={stack.package.name} title={stack.package.title} iconUrl={stack.package.icon_url} size="lg" />}
+        tile={<Tile iconUrl={stack.package.icon_url} size="lg" />}
         acts={
           mayChange &&
           (stack.state === 'uninstalled' ? (

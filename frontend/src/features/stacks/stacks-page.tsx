@@ -19,7 +19,7 @@ function Row({ org, stack }: { org: string; stack: Stack }): ReactElement {
     <tr>
       <td>
         <div className="who">
-          <Tile name={stack.package.name} title={stack.package.title} iconUrl={stack.package.icon_url} />
+          <Tile iconUrl={stack.package.icon_url} />
           <span>
             <Link className="break" to="/o/$org/stacks/$id" params={{ org, id: stack.id }}>
               {stack.name}

@@ -31,7 +31,7 @@ function ServiceFacts({ service, names }: { service: Placed; names: Names }): Re
   return (
     <div className="graph-service stack">
       <div className="who">
-        <Tile name={service.package.name} title={service.package.title} iconUrl={service.package.icon_url} />
+        <Tile iconUrl={service.package.icon_url} />
         <span>
           <Link to="/o/$org/services/$id" params={{ org, id: service.id }}>
             {service.name}

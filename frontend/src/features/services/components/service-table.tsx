@@ -130,7 +130,7 @@ export function ServiceTable({ org, services, sort, onSort, selection }: Service
             )}
             <td className="name-cell">
               <div className="who">
-                <Tile name={service.package.name} title={service.package.title} iconUrl={service.package.icon_url} />
+                <Tile iconUrl={service.package.icon_url} />
                 <span className="t">
                   <Link to="/o/$org/services/$id" params={{ org, id: service.id }}>
                     {service.name}
