@@ -1157,7 +1157,7 @@ paths:
   /api/v1/alerts/{id}/:
     get:
       operationId: alerts_show
-      description: Return the alert with its notices.
+      description: Return the alert with its notifications.
       parameters:
       - in: path
         name: id
@@ -1837,7 +1837,7 @@ paths:
         name: grouped
         schema:
           type: boolean
-        description: One card for all packages of a name, with the number of publishers.
+        description: One card for all packages of a name, with the number of providers.
       - in: query
         name: limit
         schema:
@@ -1849,7 +1849,7 @@ paths:
         name: name
         schema:
           type: string
-        description: Only packages with exactly this name, from any publisher.
+        description: Only packages with exactly this name, from any provider.
       - in: query
         name: q
         schema:
@@ -3040,7 +3040,7 @@ paths:
           description: A refusal, with a stable code.
     delete:
       operationId: channels_delete
-      description: Delete the channel and its pending notices.
+      description: Delete the channel and its pending notifications.
       parameters:
       - in: header
         name: If-Match
@@ -3747,8 +3747,8 @@ paths:
       description: |-
         Return the operation that installs, probes, backs up, restores and removes each package.
 
-        Its result has the `report`, also when it has failed. That of the suite also has `conformance`, with the
-        checks of each package, and that of a soak has `soak`, with the seed and the steps.
+        Its result has the `report`, also when it has failed. That of conformance tests also has `conformance`, with the
+        checks of each package, and that of a soak test has `soak`, with the seed and the steps.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -3898,7 +3898,7 @@ paths:
     post:
       operationId: environments_accept_credentials
       description: Return the operation that starts the workers and release commands
-        which the copy holds back.
+        that are paused in the copy.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -5029,8 +5029,8 @@ paths:
   /api/v1/organizations/{org}/approvals/{id}/approve/:
     post:
       operationId: approvals_approve
-      description: Carry out somebody else's request in their name, if it still does
-        what its plan says.
+      description: Approve and run somebody else's request in their name, if it still
+        does what its plan says.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -5138,8 +5138,8 @@ paths:
   /api/v1/organizations/{org}/attention/:
     get:
       operationId: attention_list
-      description: Return what needs a person, over all services. An item ends with
-        its cause.
+      description: Return what needs attention across all services. An item disappears
+        when its cause is resolved.
       parameters:
       - in: path
         name: org
@@ -6305,8 +6305,8 @@ paths:
     get:
       operationId: organizations_events
       description: 'Return which services, operations, stacks, clusters and alerts
-        changed after a moment. With `Accept: text/event-stream` live: `changed` events
-        with this document, resumed by Last-Event-ID.'
+        changed after a given point. With `Accept: text/event-stream` live: `changed`
+        events with this document, resumed by Last-Event-ID.'
       parameters:
       - in: query
         name: after
@@ -6757,7 +6757,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: mutes_create
-      description: 'Create a mute: matching alerts send no notices until it ends.'
+      description: 'Create a mute: matching alerts send no notifications until it
+        ends.'
       parameters:
       - in: header
         name: Idempotency-Key
@@ -7435,8 +7436,8 @@ paths:
           description: A refusal, with a stable code.
     post:
       operationId: sample_furnish
-      description: Return the operation that makes the sample, or what is missing
-        of it. There is never a second one.
+      description: Return the operation that creates the sample, or its missing parts.
+        There is never a second one.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -7734,7 +7735,7 @@ paths:
             - progressing
             - suspended
             - unknown
-        description: The health verdict. May be repeated.
+        description: The health status. May be repeated.
       tags:
       - services
       security:
@@ -8016,7 +8017,7 @@ paths:
             - progressing
             - suspended
             - unknown
-        description: The health verdict. May be repeated.
+        description: The health status. May be repeated.
       tags:
       - services
       security:
@@ -8934,7 +8935,7 @@ paths:
   /api/v1/organizations/{org}/volumes/:
     get:
       operationId: volumes_list
-      description: Return a page of volumes, most recently kept first.
+      description: Return a page of retained volumes, most recently retained first.
       parameters:
       - in: query
         name: cluster
@@ -10856,7 +10857,7 @@ paths:
         name: open
         schema:
           type: boolean
-        description: '`true`: only those that need the provider.'
+        description: '`true`: only those that need the provider''s attention.'
       - in: path
         name: slug
         schema:
@@ -14192,7 +14193,7 @@ paths:
   /api/v1/services/{id}/export/:
     get:
       operationId: services_export
-      description: Return the file with which the tool takes over the release unchanged;
+      description: Return the file with which the tool adopts the release unchanged;
         secrets are omitted and listed.
       parameters:
       - in: path
@@ -14328,8 +14329,8 @@ paths:
   /api/v1/services/{id}/healing/accept/:
     post:
       operationId: services_accept_drift
-      description: Set the state of these differences. No policy reverts or reports
-        one that is kept or ignored.
+      description: Set the state of this drift. No policy reverts or reports drift
+        that is `kept` or `ignored`.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -14429,8 +14430,7 @@ paths:
   /api/v1/services/{id}/healing/revert/:
     post:
       operationId: services_revert
-      description: Return the operation that reverts these differences and leaves
-        the others.
+      description: Return the operation that reverts this drift and leaves any other.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -14948,7 +14948,7 @@ paths:
   /api/v1/services/{id}/major-upgrade/:
     get:
       operationId: services_major_upgrade
-      description: Return the upgrade that is offered, or the way back from the last
+      description: Return the upgrade that is offered, or the rollback of the last
         one.
       parameters:
       - in: path
@@ -15380,7 +15380,7 @@ paths:
         schema:
           type: string
         description: By default the one with the most traffic. A version that the
-          gate has stopped is shown as it was then.
+          promotion rules have stopped is shown as it was then.
       tags:
       - promotions
       security:
@@ -15402,7 +15402,8 @@ paths:
   /api/v1/services/{id}/model-versions/:
     get:
       operationId: models_list
-      description: Return the versions at its gate, the traffic, and recent retraining.
+      description: Return the versions under its promotion rules, the traffic, and
+        recent retraining.
       parameters:
       - in: path
         name: id
@@ -15483,7 +15484,7 @@ paths:
     post:
       operationId: models_promote
       description: End a canary early, return to a version that has been live, or
-        send any other through the gate again.
+        check any other against the rules again.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -15735,8 +15736,8 @@ paths:
   /api/v1/services/{id}/pages/:
     get:
       operationId: services_pages
-      description: Return the pages that the package names, else one for each port
-        that speaks HTTP.
+      description: Return the web UIs that the package declares, else one for each
+        port that speaks HTTP.
       parameters:
       - in: path
         name: id
@@ -15765,8 +15766,8 @@ paths:
   /api/v1/services/{id}/pages/{name}/open/:
     post:
       operationId: services_open_page
-      description: Check that the page responds and return it; open its `url` in a
-        browser.
+      description: Check that the web UI responds and return it; open its `url` in
+        a browser.
       parameters:
       - in: path
         name: id
@@ -17986,8 +17987,8 @@ paths:
   /api/v1/services/{id}/volume-backups/:
     get:
       operationId: backups_list
-      description: Return the backups with the results of their drills, also of an
-        uninstalled service.
+      description: Return the backups with the results of their test restores, also
+        of an uninstalled service.
       parameters:
       - in: path
         name: id
@@ -18072,7 +18073,8 @@ paths:
         name: check
         schema:
           type: boolean
-        description: Only tell whether it may be downloaded, by 204.
+        description: Only check whether it may be downloaded; the response is then
+          204.
       - in: path
         name: id
         schema:
@@ -18103,8 +18105,8 @@ paths:
   /api/v1/services/{id}/volume-backups/drill/:
     post:
       operationId: backups_drill
-      description: Return the operation that restores the newest backup into a scratch
-        service, counts and deletes.
+      description: Return the operation that restores the newest backup into a temporary
+        service, counts, and deletes it.
       parameters:
       - in: header
         name: Idempotency-Key
@@ -19239,7 +19241,7 @@ components:
         take_over:
           type: boolean
           default: false
-          description: Take it from another portal, which then leaves it alone.
+          description: Adopt it from another portal, which then stops managing it.
       required:
       - name
       - namespace
@@ -19409,7 +19411,7 @@ components:
       - unsteady
     AlertDetail:
       type: object
-      description: An alert with its notices.
+      description: An alert with its notifications.
       properties:
         id:
           type: string
@@ -19756,7 +19758,7 @@ components:
       additionalProperties: false
     ApprovalDecisionRequest:
       type: object
-      description: What the requester and the audit trail are told.
+      description: The comment for the requester and the audit trail.
       properties:
         comment:
           type: string
@@ -19764,8 +19766,8 @@ components:
       additionalProperties: false
     ApprovalRuleRequest:
       type: object
-      description: Whether installing, changing, deleting and revealing on a cluster
-        need a second person.
+      description: Whether installing, changing, deleting and revealing credentials
+        on a cluster require approval.
       properties:
         is_required:
           type: boolean
@@ -20014,7 +20016,8 @@ components:
         options:
           type: object
           additionalProperties: {}
-          description: The kinds of policy that suit the service, each with its choices.
+          description: The kinds of policy that apply to the service, each with its
+            choices.
       required:
       - actions
       - options
@@ -20032,7 +20035,7 @@ components:
           allOf:
           - $ref: '#/components/schemas/Pause'
           nullable: true
-          description: The pause that holds here, if any.
+          description: The pause that is in effect, if any.
       required:
       - pause
       - paused
@@ -20175,7 +20178,7 @@ components:
         schedule:
           type: string
           minLength: 1
-          description: Cron, in UTC. By default it stays, or is nightly.
+          description: Cron, in UTC. Defaults to the current schedule, or to nightly.
           maxLength: 100
           pattern: ^[!-~][ -~]*$
       required:
@@ -20266,7 +20269,7 @@ components:
           description: The backup storage has a backup of it.
         is_continuous:
           type: boolean
-          description: Any moment can be restored.
+          description: Point-in-time recovery is supported.
         note:
           type: string
           description: What its backups leave out.
@@ -20697,7 +20700,7 @@ components:
         source_is_gone:
           type: boolean
           default: false
-          description: 'After a failed attempt: leave the source alone.'
+          description: 'After a failed attempt: do not clean up the source.'
       additionalProperties: false
     CancelRowRequest:
       type: object
@@ -20752,15 +20755,15 @@ components:
       enum:
       - databases
       - streaming
-      - caches
       - compute
       - machine-learning
+      - web
+      - developer-tools
+      - caches
       - storage
       - observability
-      - web
       - networking
       - security
-      - developer-tools
       - cluster-tools
       - other
       type: string
@@ -21369,7 +21372,7 @@ components:
         level:
           allOf:
           - $ref: '#/components/schemas/UpdateLevelEnum'
-          description: '`rollouts`: any version that the publisher rolls out. `patch`,
+          description: '`rollouts`: any version that the provider rolls out. `patch`,
             `minor`: the newest such version of the package and of its server. When
             left out it stays as it is; at first it is `rollouts`.'
         watch_minutes:
@@ -21434,7 +21437,7 @@ components:
           readOnly: true
         needs_approval:
           type: boolean
-          description: Whether changes and credentials need a second person.
+          description: Whether changes and access to credentials require approval.
         server_host:
           type: string
           description: Return the host and port of the API server.
@@ -21458,10 +21461,10 @@ components:
           type: boolean
         log_link:
           type: string
-          description: The address of an outside log store, with placeholders.
+          description: The URL of an external log store, with placeholders.
         app_domain:
           type: string
-          description: The domain below which new apps get their names.
+          description: The base domain of new apps' host names.
         app_issuer:
           type: string
           description: The ClusterIssuer of their certificates.
@@ -21732,7 +21735,7 @@ components:
       additionalProperties: false
     Conformance:
       type: object
-      description: The run of the conformance suite that the provider has published
+      description: The run of the conformance tests that the provider has published
         with a version.
       properties:
         plan:
@@ -21768,8 +21771,8 @@ components:
       - tested_at
     ConformanceCheck:
       type: object
-      description: One check. The figures are null if it did not get as far as reading
-        the ledger.
+      description: One test. The figures are null if the test client did not get as
+        far as reading its writes back.
       properties:
         name:
           type: string
@@ -21781,7 +21784,7 @@ components:
           $ref: '#/components/schemas/ConformanceOutcomeEnum'
         detail:
           type: string
-          description: Why it failed or was not made.
+          description: Why it failed or was not run.
         acknowledged:
           type: integer
           nullable: true
@@ -21839,7 +21842,7 @@ components:
           allOf:
           - $ref: '#/components/schemas/Domain'
           nullable: true
-          description: null where the package cannot be shared under a domain.
+          description: null where the package cannot be exposed on a domain.
         is_found:
           type: boolean
           description: Whether the address and login were auto-detected because the
@@ -21897,7 +21900,7 @@ components:
             $ref: '#/components/schemas/Console'
         one_off:
           type: boolean
-          description: Whether a command can run in a pod of its own.
+          description: Whether a command can run in a separate pod.
         refusal:
           type: string
         idle_minutes:
@@ -21998,11 +22001,11 @@ components:
           $ref: '#/components/schemas/VersionStateEnum'
         version_reason:
           type: string
-          description: Why its publisher deprecated or withdrew the version.
+          description: Why its provider deprecated or withdrew the version.
         successor:
           type: string
-          description: The version or package that its publisher says to use in its
-            place.
+          description: 'The replacement that its provider recommends: a version or
+            a package.'
         channel:
           type: string
           nullable: true
@@ -22106,7 +22109,7 @@ components:
           type: string
           format: date-time
           nullable: true
-          description: When the data that it kept is deleted.
+          description: When its retained data is deleted.
         stack:
           allOf:
           - $ref: '#/components/schemas/StackRef'
@@ -22217,7 +22220,7 @@ components:
             minLength: 1
             maxLength: 10000
           description: By service, a shell command that runs in its pod before others
-            start. If it fails, the data goes.
+            start. If it fails, the data is deleted.
         share:
           type: array
           items:
@@ -22501,7 +22504,7 @@ components:
     Customer:
       type: object
       description: An organization that runs or ran a provider's packages. Simulated
-        and scratch services are not counted.
+        and temporary services are not counted.
       properties:
         organization:
           type: string
@@ -22604,7 +22607,7 @@ components:
       type: string
     DeclineRequest:
       type: object
-      description: The reason for declining a public listing, shown to the publisher.
+      description: The reason for declining a public listing, shown to the provider.
       properties:
         message:
           type: string
@@ -22881,7 +22884,7 @@ components:
           maxLength: 100
         security_notice:
           type: string
-          description: Marks a security update; empty removes the mark.
+          description: Marks a security update; empty removes the notice.
           maxLength: 500
         affected_since:
           type: string
@@ -23074,7 +23077,7 @@ components:
           description: When that program last changed the object.
         warning:
           type: string
-          description: What speaks against reverting it.
+          description: The risk of reverting it, if any.
         can_revert:
           type: boolean
         state:
@@ -23241,8 +23244,8 @@ components:
       - results
     Drill:
       type: object
-      description: 'The last drill of each volume, as one: as old as the oldest, and
-        failed if any has.'
+      description: 'The last test restore of each volume, combined: as old as the
+        oldest, and failed if any has.'
       properties:
         at:
           type: string
@@ -23315,7 +23318,7 @@ components:
           type: string
         url:
           type: string
-          description: External URL for a browser; empty if there is no web page.
+          description: External URL for a browser; empty if there is no web UI.
       required:
       - host
       - name
@@ -24060,7 +24063,7 @@ components:
           description: Who else manages it, or why it cannot be adopted.
         of_other_portal:
           type: boolean
-          description: It has to be taken over.
+          description: Adopting it requires `take_over`.
       required:
       - app_version
       - changed_at
@@ -24203,7 +24206,7 @@ components:
       - unchecked
     Health:
       type: object
-      description: The health verdict.
+      description: The health status.
       properties:
         verdict:
           $ref: '#/components/schemas/VerdictEnum'
@@ -24230,7 +24233,7 @@ components:
       - verdict
     HealthCounts:
       type: object
-      description: The number of services for every verdict.
+      description: The number of services for every health status.
       properties:
         healthy:
           type: integer
@@ -24272,7 +24275,7 @@ components:
       - verdict
     HeldRequest:
       type: object
-      description: A request that needs a second person. Its plan never changes.
+      description: A request that requires approval. Its plan never changes.
       properties:
         id:
           type: string
@@ -24299,7 +24302,7 @@ components:
         expires_at:
           type: string
           format: date-time
-          description: When the wait ends, or the approved access to credentials.
+          description: When the request expires, or the approved access to credentials.
         decided_by:
           type: string
           nullable: true
@@ -24309,7 +24312,7 @@ components:
           type: string
           format: uuid
           nullable: true
-          description: The first that it started.
+          description: The first operation that it started.
       required:
       - comment
       - created_at
@@ -24472,11 +24475,11 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Finding'
-          description: An error keeps the copy from starting.
+          description: An error prevents the copy from starting.
         follows:
           type: boolean
-          description: Whether changes are replicated. If not, the finish copies all
-            again.
+          description: Whether changes are replicated. If not, the cut-over copies
+            everything again.
         pause_seconds:
           type: number
           format: double
@@ -24491,7 +24494,7 @@ components:
           nullable: true
         problem:
           type: string
-          description: Why it does not follow.
+          description: Why changes are not replicated.
         operation:
           allOf:
           - $ref: '#/components/schemas/OperationLine'
@@ -24540,7 +24543,7 @@ components:
           type: array
           items:
             type: string
-          description: Of the URIs.
+          description: The schemes of the accepted URIs.
         takes_files:
           type: boolean
         excludes_schemas:
@@ -24799,7 +24802,7 @@ components:
             says.
         use_app_domain:
           type: boolean
-          description: Share it below the cluster's `app_domain`, if there is one
+          description: Expose it under the cluster's `app_domain`, if there is one
             and the values name no host.
       required:
       - cluster
@@ -24821,18 +24824,18 @@ components:
         dns_domain:
           type: string
           default: ''
-          description: Empty if the cluster does not tell.
+          description: Empty if the cluster does not report it.
         ip_family:
           type: string
           default: ''
-          description: 'Of Services: IPv4, IPv6, or empty.'
+          description: 'The IP family of Services: IPv4, IPv6, or empty.'
         openshift:
           type: boolean
           default: false
         selinux:
           type: boolean
           default: false
-          description: The system of a node comes with SELinux.
+          description: A node's operating system includes SELinux.
         nodes:
           type: array
           items:
@@ -25215,7 +25218,7 @@ components:
       additionalProperties: false
     KeptClaim:
       type: object
-      description: A volume that was kept.
+      description: A retained volume.
       properties:
         name:
           type: string
@@ -25231,8 +25234,8 @@ components:
       - storage_class
     KeptData:
       type: object
-      description: Where an install under this name finds the volumes that were kept
-        of its predecessor.
+      description: Where an install under this name finds the retained volumes of
+        an uninstalled service.
       properties:
         cluster:
           type: string
@@ -25241,7 +25244,7 @@ components:
           type: string
         plan:
           type: string
-          description: The plan that the predecessor had last.
+          description: The last plan of the uninstalled service.
       required:
       - cluster
       - namespace
@@ -25475,7 +25478,7 @@ components:
           $ref: '#/components/schemas/ListingEnum'
         message:
           type: string
-          description: What the administrator who declined it says to the publisher.
+          description: What the administrator who declined it says to the provider.
       required:
       - listing
       - message
@@ -25606,7 +25609,7 @@ components:
           type: array
           items:
             type: integer
-          description: In seconds since 1970.
+          description: In Unix time (seconds).
         lines:
           type: array
           items:
@@ -25842,7 +25845,7 @@ components:
       additionalProperties: false
     MajorUpgrade:
       type: object
-      description: The upgrade that is offered, or the way back from the last one.
+      description: The upgrade that is offered, or the rollback of the last one.
       properties:
         upgrade:
           allOf:
@@ -25874,7 +25877,7 @@ components:
             type: string
             minLength: 1
             maxLength: 50
-          description: IP addresses and ranges; 0.0.0.0/0 is everybody.
+          description: IP addresses and ranges; 0.0.0.0/0 allows all addresses.
           maxItems: 50
           minItems: 1
       required:
@@ -26106,7 +26109,7 @@ components:
           nullable: true
         needs_approval:
           type: boolean
-          description: Rollouts skip it, as its changes need a second person.
+          description: Rollouts skip it, as its changes require approval.
       required:
       - needs_approval
       - provider
@@ -26290,7 +26293,7 @@ components:
       properties:
         time:
           type: integer
-          description: In seconds since 1970.
+          description: In Unix time (seconds).
         kind:
           $ref: '#/components/schemas/MarkKindEnum'
         title:
@@ -26553,7 +26556,7 @@ components:
           type: array
           items:
             type: integer
-          description: In seconds since 1970; at most 300.
+          description: In Unix time (seconds); at most 300.
         panels:
           type: array
           items:
@@ -26683,7 +26686,7 @@ components:
       - weight
     ModelVersion:
       type: object
-      description: A version of a registered model at the gate.
+      description: A version of a registered model under the promotion rules.
       properties:
         id:
           type: string
@@ -26743,14 +26746,14 @@ components:
       - was_live
     ModelVersions:
       type: object
-      description: The gate of a service.
+      description: The promotion rules and model versions of a service.
       properties:
         is_offered:
           type: boolean
           description: Whether its package serves models.
         model:
           type: string
-          description: Its name in the registry; empty without a gate.
+          description: Its name in the registry; empty without promotion rules.
         approvals_needed:
           type: integer
         problem:
@@ -26769,7 +26772,7 @@ components:
           type: string
         retraining_note:
           type: string
-          description: What holds a retraining back.
+          description: What blocks a retraining.
         retrainings:
           type: array
           items:
@@ -27025,7 +27028,7 @@ components:
           type: array
           items:
             type: string
-          description: What would not survive.
+          description: What the move would lose.
       required:
       - bytes
       - changes_storage_class
@@ -27469,7 +27472,7 @@ components:
       - state
     NoticeChannel:
       type: object
-      description: The channel of a notice.
+      description: The channel of a notification.
       properties:
         id:
           type: string
@@ -28091,7 +28094,7 @@ components:
           $ref: '#/components/schemas/ConsolesEnum'
         needs_second_person:
           type: boolean
-          description: Whether an approval takes two people.
+          description: Whether an approval must come from another member.
         created_at:
           type: string
           format: date-time
@@ -28213,7 +28216,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Attention'
-          description: The approvals and sign-offs that wait for a person.
+          description: The pending approvals of requests and of model versions.
         recent:
           type: array
           items:
@@ -28348,7 +28351,7 @@ components:
           readOnly: true
         readme_markdown:
           type: string
-          description: Return the README as its publisher wrote it.
+          description: Return the README as its provider wrote it.
           readOnly: true
         readme_html:
           type: string
@@ -28819,7 +28822,7 @@ components:
       - results
     Page:
       type: object
-      description: A web page of a service.
+      description: A web UI of a service.
       properties:
         name:
           type: string
@@ -28831,11 +28834,11 @@ components:
             or number.'
         url:
           type: string
-          description: URL of the page. Visitors without a session are redirected
+          description: URL of the web UI. Visitors without a session are redirected
             to the portal.
         open_path:
           type: string
-          description: Portal path that signs the user in to the page and redirects
+          description: Portal path that signs the user in to the web UI and redirects
             to it.
       required:
       - found
@@ -28845,7 +28848,7 @@ components:
       - url
     Pages:
       type: object
-      description: The web pages of a service. `refusal` says why they cannot be opened.
+      description: The web UIs of a service. `refusal` says why they cannot be opened.
       properties:
         results:
           type: array
@@ -28858,7 +28861,7 @@ components:
       - results
     Panel:
       type: object
-      description: A plot. `problem` says why it, or a part of it, could not be read.
+      description: A graph. `problem` says why it, or a part of it, could not be read.
       properties:
         id:
           type: string
@@ -28957,7 +28960,7 @@ components:
           allOf:
           - $ref: '#/components/schemas/DomainRequest'
           nullable: true
-          description: Share the service under a domain; null stops sharing. Changes
+          description: Expose the service on a domain; null removes the domain. Changes
             the values that its package declares.
       additionalProperties: false
     Pause:
@@ -29123,7 +29126,7 @@ components:
           allOf:
           - $ref: '#/components/schemas/DomainRequest'
           nullable: true
-          description: Share the service under a domain; null stops sharing. Changes
+          description: Expose the service on a domain; null removes the domain. Changes
             the values that its package declares.
         merge:
           type: boolean
@@ -29157,7 +29160,8 @@ components:
         at:
           type: string
           format: date-time
-          description: The newest backup up to it; of an archive, this moment.
+          description: Restore the newest backup up to this time; with a WAL archive,
+            exactly this point in time.
         values:
           oneOf:
           - type: object
@@ -29312,8 +29316,8 @@ components:
           type: string
           format: date-time
           nullable: true
-          description: Return, for upkeep, when its procedure last succeeded, also
-            at a person's request.
+          description: Return, for scheduled maintenance, when its procedure last
+            succeeded, including manual runs.
           readOnly: true
       required:
       - completed_at
@@ -29544,7 +29548,7 @@ components:
           type: boolean
         is_address_confirmed:
           type: boolean
-          description: False if only an organization vouches for the address.
+          description: False if only an organization has verified the address.
         last_signed_in_at:
           type: string
           format: date-time
@@ -29930,7 +29934,7 @@ components:
             minLength: 1
             maxLength: 10000
           description: By service, a shell command that runs in its pod before others
-            start. If it fails, the data goes.
+            start. If it fails, the data is deleted.
         share:
           type: array
           items:
@@ -29980,7 +29984,7 @@ components:
           maximum: 2160
           minimum: 1
           default: 72
-          description: A preview is removed so long after its last commit.
+          description: How long after its last commit a preview is removed.
         token:
           description: May set commit statuses on the git host. Without one, the app's
             access token is tried.
@@ -30416,8 +30420,8 @@ components:
         source_is_off:
           type: boolean
           default: false
-          description: Confirms that the source takes no writes. What the standby
-            lacks is lost.
+          description: Confirms that the source accepts no writes. Writes that the
+            standby has not received are lost.
       additionalProperties: false
     Protection:
       type: object
@@ -30864,12 +30868,12 @@ components:
           type: boolean
         is_clear_text:
           type: boolean
-          description: It is public, and admits clients without TLS.
+          description: It is public, and accepts clients without TLS.
         allowed:
           type: array
           items:
             type: string
-          description: 'Empty: everybody, if it is public.'
+          description: If empty and the service is public, all addresses are allowed.
         uri:
           type: string
           description: Without the password; empty until it can be verified.
@@ -31611,7 +31615,7 @@ components:
       - results
     ReleaseFormerPrimaryRequest:
       type: object
-      description: The confirmation that both services may take writes.
+      description: The confirmation that both services may accept writes.
       properties:
         confirm:
           type: string
@@ -31656,7 +31660,7 @@ components:
     Removal:
       type: object
       description: |-
-        What an uninstall would do: `data` is kept unless its deletion is requested; `deleted` and `kept` always apply.
+        What an uninstall would do: `data` is retained unless deletion is requested; `deleted` and `kept` always apply.
 
         `is_current` is false where the cluster could not be read and the last known state is returned.
       properties:
@@ -31775,8 +31779,8 @@ components:
       additionalProperties: false
     RepairRequest:
       type: object
-      description: The playbook to run. For a sign with a node, `confirm` is the name
-        of that node, which must be off.
+      description: The playbook to run. For a symptom with a node, `confirm` is the
+        name of that node, which must be off.
       properties:
         playbook:
           $ref: '#/components/schemas/PlaybookEnum'
@@ -32389,7 +32393,8 @@ components:
         at:
           type: string
           format: date-time
-          description: The newest backup up to it; of an archive, this moment.
+          description: Restore the newest backup up to this time; with a WAL archive,
+            exactly this point in time.
         values:
           oneOf:
           - type: object
@@ -32446,8 +32451,8 @@ components:
       additionalProperties: false
     RestoreWindow:
       type: object
-      description: A span of time to any moment of which an archive can be restored.
-        The last one ends at its latest check.
+      description: A time range in which point-in-time recovery is possible. The last
+        one ends at its latest check.
       properties:
         start:
           type: string
@@ -32523,7 +32528,7 @@ components:
       additionalProperties: false
     RevertRequest:
       type: object
-      description: The ids of differences.
+      description: The ids of drifted fields or objects.
       properties:
         differences:
           type: array
@@ -32635,7 +32640,7 @@ components:
     RightSizing:
       type: object
       description: What the containers of a service should request. `detail` says
-        what that rests on, or what is missing.
+        what that is based on, or what is missing.
       properties:
         state:
           $ref: '#/components/schemas/RightSizingStateEnum'
@@ -32713,7 +32718,7 @@ components:
       additionalProperties: false
     Rollout:
       type: object
-      description: 'A rollout as its publisher sees it: counts and causes, without
+      description: 'A rollout as its provider sees it: counts and causes, without
         identifying any service.'
       properties:
         id:
@@ -33037,12 +33042,34 @@ components:
           type: string
           format: uuid
           nullable: true
-          description: The service whose model waits for sign-off.
+          description: The service whose model awaits approval.
+        grant:
+          allOf:
+          - $ref: '#/components/schemas/SampleGrant'
+          nullable: true
+          description: Only a sample that an owner has created has one.
       required:
       - cluster_id
+      - grant
       - operation
       - project
       - waiting_model_id
+    SampleGrant:
+      type: object
+      description: The grant by which the sample's provider manages one of its services.
+      properties:
+        id:
+          type: string
+          format: uuid
+        provider:
+          type: string
+        service_id:
+          type: string
+          format: uuid
+      required:
+      - id
+      - provider
+      - service_id
     ScaleRequest:
       type: object
       description: The component to scale and its number of replicas.
@@ -33249,7 +33276,7 @@ components:
       additionalProperties: false
     Series:
       type: object
-      description: 'A line of a plot: a value for each of `times`, null for a gap.
+      description: 'A series of a graph: a value for each of `times`, null for a gap.
         `limit` marks a request, limit or size.'
       properties:
         label:
@@ -33294,11 +33321,11 @@ components:
           $ref: '#/components/schemas/VersionStateEnum'
         version_reason:
           type: string
-          description: Why its publisher deprecated or withdrew the version.
+          description: Why its provider deprecated or withdrew the version.
         successor:
           type: string
-          description: The version or package that its publisher says to use in its
-            place.
+          description: 'The replacement that its provider recommends: a version or
+            a package.'
         channel:
           type: string
           nullable: true
@@ -33402,7 +33429,7 @@ components:
           type: string
           format: date-time
           nullable: true
-          description: When the data that it kept is deleted.
+          description: When its retained data is deleted.
         stack:
           allOf:
           - $ref: '#/components/schemas/StackRef'
@@ -33655,7 +33682,8 @@ components:
           type: array
           items:
             type: string
-          description: Those of them that may open the source's accounts elsewhere.
+          description: Those of them that may give access to the source's external
+            accounts.
         held:
           type: array
           items:
@@ -33731,7 +33759,7 @@ components:
           type: array
           items:
             type: string
-          description: Of the URIs.
+          description: The schemes of the accepted URIs.
         takes_files:
           type: boolean
         excludes_schemas:
@@ -33739,7 +33767,7 @@ components:
           description: Whether schemas can be left out.
         refusal:
           type: string
-          description: Why it takes no import now; empty when it does.
+          description: Why it cannot import now; empty when it can.
         latest:
           allOf:
           - $ref: '#/components/schemas/Import'
@@ -33814,7 +33842,7 @@ components:
         seconds_to_recover:
           type: integer
           nullable: true
-          description: The mean of the outages that have ended.
+          description: The mean duration of the outages that have ended.
       required:
       - below_target
       - down_seconds
@@ -33886,7 +33914,7 @@ components:
       - results
     ServicePackage:
       type: object
-      description: The package of a service, with its publisher.
+      description: The package of a service, with its provider.
       properties:
         name:
           type: string
@@ -34079,7 +34107,7 @@ components:
       - packages
     ServiceUsage:
       type: object
-      description: The usage of a service under one plan; data kept after an uninstall
+      description: The usage of a service under one plan; data retained after an uninstall
         has no plan.
       properties:
         hours:
@@ -34243,7 +34271,7 @@ components:
         name:
           type: string
           minLength: 1
-          description: For errors, and for the mark on its services.
+          description: For errors, and to record the source of its services.
           maxLength: 500
         text:
           type: string
@@ -34351,8 +34379,7 @@ components:
         scratch:
           type: string
           minLength: 1
-          description: What each container may write to its node's disk; at first
-            5Gi.
+          description: The ephemeral storage limit of each container; 5Gi by default.
           pattern: ^[1-9][0-9]{0,3}[MG]i?$
         gpu:
           type: integer
@@ -34519,7 +34546,7 @@ components:
           $ref: '#/components/schemas/VerdictEnum'
         reason:
           type: string
-          description: Return the reason of its verdict.
+          description: Return the reason for its health status.
           readOnly: true
         since:
           type: string
@@ -34616,7 +34643,7 @@ components:
           type: array
           items:
             type: string
-          description: If not empty, one of them is awaited.
+          description: If not empty, the sign-in needs one of them next.
         linking:
           allOf:
           - $ref: '#/components/schemas/PendingLink'
@@ -34856,7 +34883,7 @@ components:
           type: array
           items:
             type: string
-          description: Nobody can sign up while there is one.
+          description: What prevents sign-up, if anything.
         limits:
           type: array
           items:
@@ -34885,7 +34912,7 @@ components:
             minLength: 1
             maxLength: 253
             pattern: ^[A-Za-z0-9-]+(\.[A-Za-z0-9-]+)+$
-          description: The mail domains that `domains` admits, without their subdomains.
+          description: The mail domains that `domains` allows, without their subdomains.
           maxItems: 50
         is_catalog_public:
           type: boolean
@@ -35051,7 +35078,7 @@ components:
       - version
     StackHealth:
       type: object
-      description: 'The health of a stack: the worst verdict among its services, and
+      description: 'The health of a stack: the worst status among its services, and
         which service has it.'
       properties:
         verdict:
@@ -35255,7 +35282,7 @@ components:
           default: false
         delete_data_later:
           type: boolean
-          description: Keep the data for 14 days, then delete it.
+          description: Retain the data for 14 days, then delete it.
         confirm:
           type: string
           default: ''
@@ -36354,7 +36381,7 @@ components:
           default: false
         delete_data_later:
           type: boolean
-          description: Keep the data for 14 days, then delete it.
+          description: Retain the data for 14 days, then delete it.
         confirm:
           type: string
           default: ''
@@ -36628,8 +36655,8 @@ components:
       - volumes
     VerdictCounts:
       type: object
-      description: The number of services by verdict; verdicts without services are
-        omitted.
+      description: The number of services by health status; statuses without services
+        are omitted.
       properties:
         healthy:
           type: integer
@@ -36743,27 +36770,28 @@ components:
           maxLength: 60
         conformance:
           type: boolean
-          description: Run the conformance suite on the replicated plan of each of
+          description: Run the conformance tests on the replicated plan of each of
             `packages`.
         lose_node:
           type: boolean
-          description: In the suite, a step names a node to turn off and later on
-            again, and waits for that.
+          description: In the conformance tests, a step names a node to turn off and
+            later on again, and waits for that.
         publish:
           type: boolean
-          description: Publish the suite's result with the version; for an owner of
-            its provider.
+          description: Publish the conformance result with the version; for an owner
+            of its provider.
         soak:
           type: integer
           maximum: 100
           minimum: 1
-          description: In place of the suite's checks, so many random transitions.
-            With `lose_node`, also drains.
+          description: Run a soak test with this many random changes instead of the
+            conformance tests. With `lose_node`, also drains.
         seed:
           type: integer
           maximum: 2147483647
           minimum: 0
-          description: Decides the soak's steps; by default random.
+          description: The seed that determines the soak test's steps; by default
+            random.
       additionalProperties: false
     Version:
       type: object
@@ -36844,8 +36872,8 @@ components:
       - is_open
     Volume:
       type: object
-      description: A volume that was kept, with when it was created and since when
-        it has been kept.
+      description: A retained volume, with when it was created and since when it has
+        been retained.
       properties:
         id:
           type: string
@@ -36886,7 +36914,7 @@ components:
       - storage_class
     VolumeBackup:
       type: object
-      description: The backup of one volume. After a drill, `counted` or `problem`
+      description: The backup of one volume. After a test restore, `counted` or `problem`
         says how that ended.
       properties:
         snapshot:
@@ -36915,8 +36943,8 @@ components:
           type: string
         is_verified:
           type: boolean
-          description: A server started on it and answered. Else a drill has only
-            read it.
+          description: A server started on it and answered. Otherwise the test restore
+            has only read it.
         warnings:
           type: array
           items:
@@ -36926,7 +36954,7 @@ components:
           type: object
           additionalProperties:
             type: integer
-          description: The least that a drill has to count, by unit.
+          description: The minimum that a test restore has to count, by unit.
       required:
       - bytes
       - counted
@@ -36957,8 +36985,8 @@ components:
           description: What its backups leave out.
         is_continuous:
           type: boolean
-          description: Any moment can be restored. Turning backups on or off restarts
-            the servers.
+          description: Point-in-time recovery is supported. Turning backups on or
+            off restarts the servers.
       required:
       - detail
       - last_at
@@ -36974,7 +37002,7 @@ components:
     VolumeBackups:
       type: object
       description: The newest 200 backups as the storage last listed them, and the
-        latest backup or drill that was requested.
+        latest backup or test restore requested.
       properties:
         status:
           $ref: '#/components/schemas/VolumeBackupStatus'

@@ -428,7 +428,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the alert with its notices. */
+        /** @description Return the alert with its notifications. */
         get: operations["alerts_show"];
         put?: never;
         post?: never;
@@ -1128,7 +1128,7 @@ export interface paths {
         get: operations["channels_show"];
         put?: never;
         post?: never;
-        /** @description Delete the channel and its pending notices. */
+        /** @description Delete the channel and its pending notifications. */
         delete: operations["channels_delete"];
         options?: never;
         head?: never;
@@ -1341,8 +1341,8 @@ export interface paths {
         /**
          * @description Return the operation that installs, probes, backs up, restores and removes each package.
          *
-         *     Its result has the `report`, also when it has failed. That of the suite also has `conformance`, with the
-         *     checks of each package, and that of a soak has `soak`, with the seed and the steps.
+         *     Its result has the `report`, also when it has failed. That of conformance tests also has `conformance`, with the
+         *     checks of each package, and that of a soak test has `soak`, with the seed and the steps.
          */
         post: operations["clusters_verify"];
         delete?: never;
@@ -1379,7 +1379,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the operation that starts the workers and release commands which the copy holds back. */
+        /** @description Return the operation that starts the workers and release commands that are paused in the copy. */
         post: operations["environments_accept_credentials"];
         delete?: never;
         options?: never;
@@ -1769,7 +1769,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Carry out somebody else's request in their name, if it still does what its plan says. */
+        /** @description Approve and run somebody else's request in their name, if it still does what its plan says. */
         post: operations["approvals_approve"];
         delete?: never;
         options?: never;
@@ -1801,7 +1801,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return what needs a person, over all services. An item ends with its cause. */
+        /** @description Return what needs attention across all services. An item disappears when its cause is resolved. */
         get: operations["attention_list"];
         put?: never;
         post?: never;
@@ -2157,7 +2157,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return which services, operations, stacks, clusters and alerts changed after a moment. With `Accept: text/event-stream` live: `changed` events with this document, resumed by Last-Event-ID. */
+        /** @description Return which services, operations, stacks, clusters and alerts changed after a given point. With `Accept: text/event-stream` live: `changed` events with this document, resumed by Last-Event-ID. */
         get: operations["organizations_events"];
         put?: never;
         post?: never;
@@ -2282,7 +2282,7 @@ export interface paths {
         /** @description Return a page of mutes, newest first. */
         get: operations["mutes_list"];
         put?: never;
-        /** @description Create a mute: matching alerts send no notices until it ends. */
+        /** @description Create a mute: matching alerts send no notifications until it ends. */
         post: operations["mutes_create"];
         delete?: never;
         options?: never;
@@ -2438,7 +2438,7 @@ export interface paths {
         /** @description Return what exists of the sample. */
         get: operations["sample_get"];
         put?: never;
-        /** @description Return the operation that makes the sample, or what is missing of it. There is never a second one. */
+        /** @description Return the operation that creates the sample, or its missing parts. There is never a second one. */
         post: operations["sample_furnish"];
         /** @description Return the operation that removes the project and its practice cluster, with all that runs there. */
         delete: operations["sample_remove"];
@@ -2802,7 +2802,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return a page of volumes, most recently kept first. */
+        /** @description Return a page of retained volumes, most recently retained first. */
         get: operations["volumes_list"];
         put?: never;
         post?: never;
@@ -4458,7 +4458,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the file with which the tool takes over the release unchanged; secrets are omitted and listed. */
+        /** @description Return the file with which the tool adopts the release unchanged; secrets are omitted and listed. */
         get: operations["services_export"];
         put?: never;
         post?: never;
@@ -4534,7 +4534,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Set the state of these differences. No policy reverts or reports one that is kept or ignored. */
+        /** @description Set the state of this drift. No policy reverts or reports drift that is `kept` or `ignored`. */
         post: operations["services_accept_drift"];
         delete?: never;
         options?: never;
@@ -4568,7 +4568,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the operation that reverts these differences and leaves the others. */
+        /** @description Return the operation that reverts this drift and leaves any other. */
         post: operations["services_revert"];
         delete?: never;
         options?: never;
@@ -4733,7 +4733,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the upgrade that is offered, or the way back from the last one. */
+        /** @description Return the upgrade that is offered, or the rollback of the last one. */
         get: operations["services_major_upgrade"];
         put?: never;
         /** @description Return the operation that checks, backs up and converts; if that fails, the present version serves again. */
@@ -4855,7 +4855,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the versions at its gate, the traffic, and recent retraining. */
+        /** @description Return the versions under its promotion rules, the traffic, and recent retraining. */
         get: operations["models_list"];
         put?: never;
         post?: never;
@@ -4891,7 +4891,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description End a canary early, return to a version that has been live, or send any other through the gate again. */
+        /** @description End a canary early, return to a version that has been live, or check any other against the rules again. */
         post: operations["models_promote"];
         delete?: never;
         options?: never;
@@ -4991,7 +4991,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the pages that the package names, else one for each port that speaks HTTP. */
+        /** @description Return the web UIs that the package declares, else one for each port that speaks HTTP. */
         get: operations["services_pages"];
         put?: never;
         post?: never;
@@ -5010,7 +5010,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Check that the page responds and return it; open its `url` in a browser. */
+        /** @description Check that the web UI responds and return it; open its `url` in a browser. */
         post: operations["services_open_page"];
         delete?: never;
         options?: never;
@@ -5722,7 +5722,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Return the backups with the results of their drills, also of an uninstalled service. */
+        /** @description Return the backups with the results of their test restores, also of an uninstalled service. */
         get: operations["backups_list"];
         put?: never;
         /** @description Return the operation that takes a backup now. The first one also turns scheduled backups on. */
@@ -5759,7 +5759,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return the operation that restores the newest backup into a scratch service, counts and deletes. */
+        /** @description Return the operation that restores the newest backup into a temporary service, counts, and deletes it. */
         post: operations["backups_drill"];
         delete?: never;
         options?: never;
@@ -6131,7 +6131,7 @@ export interface components {
             name: string;
             namespace: string;
             /**
-             * @description Take it from another portal, which then leaves it alone.
+             * @description Adopt it from another portal, which then stops managing it.
              * @default false
              */
             take_over?: boolean;
@@ -6199,7 +6199,7 @@ export interface components {
             unsteady: boolean;
             readonly metrics: components["schemas"]["AlertMetrics"] | null;
         };
-        /** @description An alert with its notices. */
+        /** @description An alert with its notifications. */
         AlertDetail: {
             /** Format: uuid */
             id: string;
@@ -6344,11 +6344,11 @@ export interface components {
         AppointOwnerRequest: {
             email: string;
         };
-        /** @description What the requester and the audit trail are told. */
+        /** @description The comment for the requester and the audit trail. */
         ApprovalDecisionRequest: {
             comment?: string;
         };
-        /** @description Whether installing, changing, deleting and revealing on a cluster need a second person. */
+        /** @description Whether installing, changing, deleting and revealing credentials on a cluster require approval. */
         ApprovalRuleRequest: {
             is_required: boolean;
         };
@@ -6453,7 +6453,7 @@ export interface components {
             overrides: components["schemas"]["Override"][];
             /** @description The newest ones. */
             actions: components["schemas"]["PolicyAction"][];
-            /** @description The kinds of policy that suit the service, each with its choices. */
+            /** @description The kinds of policy that apply to the service, each with its choices. */
             options: {
                 [key: string]: unknown;
             };
@@ -6461,7 +6461,7 @@ export interface components {
         /** @description The switch of an organization or a cluster. A cluster's policies also rest while its organization is paused. */
         AutomationSwitch: {
             paused: boolean;
-            /** @description The pause that holds here, if any. */
+            /** @description The pause that is in effect, if any. */
             pause: components["schemas"]["Pause"] | null;
         };
         /** @description How much of the last days a service was up. Time in which it was suspended or not observed does not count. */
@@ -6525,7 +6525,7 @@ export interface components {
         /** @description Whether backups are scheduled. */
         BackupScheduleRequest: {
             enabled: boolean;
-            /** @description Cron, in UTC. By default it stays, or is nightly. */
+            /** @description Cron, in UTC. Defaults to the current schedule, or to nightly. */
             schedule?: string;
         };
         /** @description Where the organization's backups go; all is empty while there is no storage. */
@@ -6564,7 +6564,7 @@ export interface components {
             last_at: string | null;
             /** @description The backup storage has a backup of it. */
             can_restore: boolean;
-            /** @description Any moment can be restored. */
+            /** @description Point-in-time recovery is supported. */
             is_continuous?: boolean;
             /** @description What its backups leave out. */
             note?: string;
@@ -6739,7 +6739,7 @@ export interface components {
         /** @description How an import is cancelled. */
         CancelImportRequest: {
             /**
-             * @description After a failed attempt: leave the source alone.
+             * @description After a failed attempt: do not clean up the source.
              * @default false
              */
             source_is_gone?: boolean;
@@ -6764,7 +6764,7 @@ export interface components {
             count: number;
         };
         /** @enum {string} */
-        CategoryEnum: "databases" | "streaming" | "caches" | "compute" | "machine-learning" | "storage" | "observability" | "web" | "networking" | "security" | "developer-tools" | "cluster-tools" | "other";
+        CategoryEnum: "databases" | "streaming" | "compute" | "machine-learning" | "web" | "developer-tools" | "caches" | "storage" | "observability" | "networking" | "security" | "cluster-tools" | "other";
         /** @description The object at fault and the message that the cluster reported. */
         Cause: {
             kind: string;
@@ -6984,7 +6984,7 @@ export interface components {
         ChooseUpdatesRequest: {
             automatic: boolean;
             window?: components["schemas"]["UpdateWindowRequest"] | null;
-            /** @description `rollouts`: any version that the publisher rolls out. `patch`, `minor`: the newest such version of the package and of its server. When left out it stays as it is; at first it is `rollouts`. */
+            /** @description `rollouts`: any version that the provider rolls out. `patch`, `minor`: the newest such version of the package and of its server. When left out it stays as it is; at first it is `rollouts`. */
             level?: components["schemas"]["UpdateLevelEnum"];
             /** @description How long a patch or minor update is watched. When left out it stays as it is. */
             watch_minutes?: number;
@@ -7011,7 +7011,7 @@ export interface components {
             has_simulated_storage?: boolean;
             /** @description Return whether it is a namespace of a shared cluster. */
             readonly is_guest: boolean;
-            /** @description Whether changes and credentials need a second person. */
+            /** @description Whether changes and access to credentials require approval. */
             needs_approval: boolean;
             /** @description Return the host and port of the API server. */
             readonly server_host: string;
@@ -7020,9 +7020,9 @@ export interface components {
             readonly reachability: components["schemas"]["Reachability"];
             readonly credential: components["schemas"]["Credential"] | null;
             insecure_tls: boolean;
-            /** @description The address of an outside log store, with placeholders. */
+            /** @description The URL of an external log store, with placeholders. */
             log_link: string;
-            /** @description The domain below which new apps get their names. */
+            /** @description The base domain of new apps' host names. */
             app_domain: string;
             /** @description The ClusterIssuer of their certificates. */
             app_issuer: string;
@@ -7119,7 +7119,7 @@ export interface components {
             organization: string;
             password: string;
         };
-        /** @description The run of the conformance suite that the provider has published with a version. */
+        /** @description The run of the conformance tests that the provider has published with a version. */
         Conformance: {
             plan: string;
             plan_title: string;
@@ -7130,13 +7130,13 @@ export interface components {
             kubernetes: string;
             checks: components["schemas"]["ConformanceCheck"][];
         };
-        /** @description One check. The figures are null if it did not get as far as reading the ledger. */
+        /** @description One test. The figures are null if the test client did not get as far as reading its writes back. */
         ConformanceCheck: {
             name: string;
             /** @description Return what the check does. */
             readonly title: string;
             outcome: components["schemas"]["ConformanceOutcomeEnum"];
-            /** @description Why it failed or was not made. */
+            /** @description Why it failed or was not run. */
             detail: string;
             acknowledged: number | null;
             lost: number | null;
@@ -7160,7 +7160,7 @@ export interface components {
             } | null;
             snippets: components["schemas"]["Snippet"][];
             port_forward: string;
-            /** @description null where the package cannot be shared under a domain. */
+            /** @description null where the package cannot be exposed on a domain. */
             domain: components["schemas"]["Domain"] | null;
             /** @description Whether the address and login were auto-detected because the package declares none. */
             is_found: boolean;
@@ -7181,7 +7181,7 @@ export interface components {
         /** @description The consoles of a service. `refusal` says why the requesting user may not open them. */
         Consoles: {
             results: components["schemas"]["Console"][];
-            /** @description Whether a command can run in a pod of its own. */
+            /** @description Whether a command can run in a separate pod. */
             one_off: boolean;
             refusal: string;
             idle_minutes: number;
@@ -7223,9 +7223,9 @@ export interface components {
             readonly package: components["schemas"]["ServicePackage"];
             version: string;
             version_state: components["schemas"]["VersionStateEnum"];
-            /** @description Why its publisher deprecated or withdrew the version. */
+            /** @description Why its provider deprecated or withdrew the version. */
             version_reason: string;
-            /** @description The version or package that its publisher says to use in its place. */
+            /** @description The replacement that its provider recommends: a version or a package. */
             successor: string;
             /** @description The release channel that the service follows. */
             channel?: string | null;
@@ -7269,7 +7269,7 @@ export interface components {
             readonly has_deployments: boolean;
             /**
              * Format: date-time
-             * @description When the data that it kept is deleted.
+             * @description When its retained data is deleted.
              */
             delete_data_at: string | null;
             stack: components["schemas"]["StackRef"] | null;
@@ -7298,7 +7298,7 @@ export interface components {
             data_of?: string[];
             /** @description Services that start empty, in spite of `data`. */
             empty?: string[];
-            /** @description By service, a shell command that runs in its pod before others start. If it fails, the data goes. */
+            /** @description By service, a shell command that runs in its pod before others start. If it fails, the data is deleted. */
             scrub?: {
                 [key: string]: string;
             };
@@ -7431,7 +7431,7 @@ export interface components {
         };
         /** @enum {string} */
         CredentialEnum: "token" | "client-certificate";
-        /** @description An organization that runs or ran a provider's packages. Simulated and scratch services are not counted. */
+        /** @description An organization that runs or ran a provider's packages. Simulated and temporary services are not counted. */
         Customer: {
             organization: string;
             organization_name: string;
@@ -7474,7 +7474,7 @@ export interface components {
         CutEnum: "health" | "operation" | "alert" | "failover" | "event" | "restart";
         /** @enum {string} */
         DaysEnum: "mon" | "tue" | "wed" | "thu" | "fri" | "sat" | "sun";
-        /** @description The reason for declining a public listing, shown to the publisher. */
+        /** @description The reason for declining a public listing, shown to the provider. */
         DeclineRequest: {
             /** @default  */
             message?: string;
@@ -7590,7 +7590,7 @@ export interface components {
             state?: components["schemas"]["VersionStateEnum"];
             reason?: string;
             successor?: string;
-            /** @description Marks a security update; empty removes the mark. */
+            /** @description Marks a security update; empty removes the notice. */
             security_notice?: string;
             affected_since?: string;
             release_notes?: string;
@@ -7674,7 +7674,7 @@ export interface components {
              * @description When that program last changed the object.
              */
             at: string | null;
-            /** @description What speaks against reverting it. */
+            /** @description The risk of reverting it, if any. */
             warning: string;
             can_revert: boolean;
             state: components["schemas"]["DifferenceStateEnum"];
@@ -7736,7 +7736,7 @@ export interface components {
         Downloads: {
             results: components["schemas"]["Download"][];
         };
-        /** @description The last drill of each volume, as one: as old as the oldest, and failed if any has. */
+        /** @description The last test restore of each volume, combined: as old as the oldest, and failed if any has. */
         Drill: {
             /** Format: date-time */
             at: string;
@@ -7770,7 +7770,7 @@ export interface components {
             port: number;
             scope: components["schemas"]["ScopeEnum"];
             protocol: string;
-            /** @description External URL for a browser; empty if there is no web page. */
+            /** @description External URL for a browser; empty if there is no web UI. */
             url: string;
         };
         /** @description A named place of a project, with the worst health of its services. */
@@ -8074,7 +8074,7 @@ export interface components {
             reason: string;
             /** @description Who else manages it, or why it cannot be adopted. */
             note: string;
-            /** @description It has to be taken over. */
+            /** @description Adopting it requires `take_over`. */
             of_other_portal?: boolean;
         };
         /** @description The Helm releases found on a cluster. */
@@ -8119,7 +8119,7 @@ export interface components {
             /** @description What could not be compared, and why. */
             unchecked: string[];
         };
-        /** @description The health verdict. */
+        /** @description The health status. */
         Health: {
             verdict: components["schemas"]["VerdictEnum"];
             reason: string;
@@ -8130,7 +8130,7 @@ export interface components {
             observed_at: string | null;
             stale: boolean;
         };
-        /** @description The number of services for every verdict. */
+        /** @description The number of services for every health status. */
         HealthCounts: {
             healthy: number;
             progressing: number;
@@ -8147,7 +8147,7 @@ export interface components {
             since: string | null;
             stale: boolean;
         };
-        /** @description A request that needs a second person. Its plan never changes. */
+        /** @description A request that requires approval. Its plan never changes. */
         HeldRequest: {
             /** Format: uuid */
             id: string;
@@ -8164,14 +8164,14 @@ export interface components {
             created_at: string;
             /**
              * Format: date-time
-             * @description When the wait ends, or the approved access to credentials.
+             * @description When the request expires, or the approved access to credentials.
              */
             expires_at: string;
             decided_by: string | null;
             comment: string;
             /**
              * Format: uuid
-             * @description The first that it started.
+             * @description The first operation that it started.
              */
             operation: string | null;
         };
@@ -8228,9 +8228,9 @@ export interface components {
             file_bytes: number;
             /** @description Null until the file may be sent. */
             received_bytes: number | null;
-            /** @description An error keeps the copy from starting. */
+            /** @description An error prevents the copy from starting. */
             findings: components["schemas"]["Finding"][];
-            /** @description Whether changes are replicated. If not, the finish copies all again. */
+            /** @description Whether changes are replicated. If not, the cut-over copies everything again. */
             follows: boolean;
             /**
              * Format: double
@@ -8240,7 +8240,7 @@ export interface components {
             lag_bytes: number | null;
             /** Format: date-time */
             measured_at: string | null;
-            /** @description Why it does not follow. */
+            /** @description Why changes are not replicated. */
             problem: string;
             operation: components["schemas"]["OperationLine"] | null;
         };
@@ -8254,7 +8254,7 @@ export interface components {
         ImportStageEnum: "new" | "checked" | "copying" | "copied" | "finished" | "cancelled";
         /** @description A package that imports databases. */
         ImportingPackage: {
-            /** @description Of the URIs. */
+            /** @description The schemes of the accepted URIs. */
             schemes: string[];
             takes_files: boolean;
             /** @description Whether schemas can be left out. */
@@ -8352,7 +8352,7 @@ export interface components {
             };
             /** @description Let the provider manage it, as `consent` in the package's `management/` says. */
             managed?: boolean;
-            /** @description Share it below the cluster's `app_domain`, if there is one and the values name no host. */
+            /** @description Expose it under the cluster's `app_domain`, if there is one and the values name no host. */
             use_app_domain?: boolean;
         };
         /** @description The cluster's last inventory; lists that the portal may not read are empty and named in `unseen`. */
@@ -8362,19 +8362,19 @@ export interface components {
             version: string;
             platform: string;
             /**
-             * @description Empty if the cluster does not tell.
+             * @description Empty if the cluster does not report it.
              * @default
              */
             dns_domain?: string;
             /**
-             * @description Of Services: IPv4, IPv6, or empty.
+             * @description The IP family of Services: IPv4, IPv6, or empty.
              * @default
              */
             ip_family?: string;
             /** @default false */
             openshift?: boolean;
             /**
-             * @description The system of a node comes with SELinux.
+             * @description A node's operating system includes SELinux.
              * @default false
              */
             selinux?: boolean;
@@ -8526,18 +8526,18 @@ export interface components {
             agent?: boolean;
             agent_options?: components["schemas"]["AgentOptionsRequest"];
         };
-        /** @description A volume that was kept. */
+        /** @description A retained volume. */
         KeptClaim: {
             name: string;
             size: string | null;
             storage_class: string | null;
         };
-        /** @description Where an install under this name finds the volumes that were kept of its predecessor. */
+        /** @description Where an install under this name finds the retained volumes of an uninstalled service. */
         KeptData: {
             /** Format: uuid */
             cluster: string;
             namespace: string;
-            /** @description The plan that the predecessor had last. */
+            /** @description The last plan of the uninstalled service. */
             plan: string;
         };
         /** @enum {string} */
@@ -8639,7 +8639,7 @@ export interface components {
             provider: components["schemas"]["ProviderName"];
             organization: string;
             listing: components["schemas"]["ListingEnum"];
-            /** @description What the administrator who declined it says to the publisher. */
+            /** @description What the administrator who declined it says to the provider. */
             message: string;
         };
         /** @enum {string} */
@@ -8687,7 +8687,7 @@ export interface components {
             detail: string;
             /** @description Interval between the points of `times`, in seconds. */
             step: number;
-            /** @description In seconds since 1970. */
+            /** @description In Unix time (seconds). */
             times: number[];
             lines: (number | null)[];
             errors: (number | null)[];
@@ -8768,7 +8768,7 @@ export interface components {
             /** Format: email */
             to?: string;
         };
-        /** @description The upgrade that is offered, or the way back from the last one. */
+        /** @description The upgrade that is offered, or the rollback of the last one. */
         MajorUpgrade: {
             upgrade: components["schemas"]["Conversion"] | null;
             rollback: components["schemas"]["Conversion"] | null;
@@ -8778,7 +8778,7 @@ export interface components {
         };
         /** @description Who may connect. */
         MakePublicRequest: {
-            /** @description IP addresses and ranges; 0.0.0.0/0 is everybody. */
+            /** @description IP addresses and ranges; 0.0.0.0/0 allows all addresses. */
             allowed: string[];
         };
         /** @description Whether the service is backed up. */
@@ -8868,7 +8868,7 @@ export interface components {
         ManagedUpdates: {
             provider: string;
             window: components["schemas"]["UpdateWindow"] | null;
-            /** @description Rollouts skip it, as its changes need a second person. */
+            /** @description Rollouts skip it, as its changes require approval. */
             needs_approval: boolean;
         };
         /** @description A volume that can be expanded. */
@@ -8944,7 +8944,7 @@ export interface components {
         };
         /** @description An operation or a change of health in the plotted time range. */
         Mark: {
-            /** @description In seconds since 1970. */
+            /** @description In Unix time (seconds). */
             time: number;
             kind: components["schemas"]["MarkKindEnum"];
             title: string;
@@ -9048,7 +9048,7 @@ export interface components {
             to: string;
             /** @description Interval between the points of `times`, in seconds. */
             step: number;
-            /** @description In seconds since 1970; at most 300. */
+            /** @description In Unix time (seconds); at most 300. */
             times: number[];
             panels: components["schemas"]["Panel"][];
             marks: components["schemas"]["Mark"][];
@@ -9096,7 +9096,7 @@ export interface components {
             version: string;
             weight: number;
         };
-        /** @description A version of a registered model at the gate. */
+        /** @description A version of a registered model under the promotion rules. */
         ModelVersion: {
             /** Format: uuid */
             id: string;
@@ -9122,11 +9122,11 @@ export interface components {
              */
             operation: string | null;
         };
-        /** @description The gate of a service. */
+        /** @description The promotion rules and model versions of a service. */
         ModelVersions: {
             /** @description Whether its package serves models. */
             is_offered: boolean;
-            /** @description Its name in the registry; empty without a gate. */
+            /** @description Its name in the registry; empty without promotion rules. */
             model: string;
             approvals_needed: number;
             /** @description What keeps versions from arriving or advancing. */
@@ -9135,7 +9135,7 @@ export interface components {
             /** @description The newest 50, and those in use. */
             results: components["schemas"]["ModelVersion"][];
             retraining_job: string;
-            /** @description What holds a retraining back. */
+            /** @description What blocks a retraining. */
             retraining_note: string;
             retrainings: components["schemas"]["Retraining"][];
         };
@@ -9230,7 +9230,7 @@ export interface components {
             is_measured: boolean;
             /** @description The cluster lacks its class; it gets the default. */
             changes_storage_class: boolean;
-            /** @description What would not survive. */
+            /** @description What the move would lose. */
             notes?: string[];
         };
         /** @description A mute. */
@@ -9409,7 +9409,7 @@ export interface components {
             delivered_at: string | null;
             error: string;
         };
-        /** @description The channel of a notice. */
+        /** @description The channel of a notification. */
         NoticeChannel: {
             /** Format: uuid */
             id: string;
@@ -9645,7 +9645,7 @@ export interface components {
             /** @description Return the current user's role. */
             readonly role: string;
             consoles: components["schemas"]["ConsolesEnum"];
-            /** @description Whether an approval takes two people. */
+            /** @description Whether an approval must come from another member. */
             needs_second_person: boolean;
             /** Format: date-time */
             created_at: string;
@@ -9691,7 +9691,7 @@ export interface components {
             needs_attention: components["schemas"]["Attention"][];
             counts: components["schemas"]["HealthCounts"];
             open_alerts: components["schemas"]["OpenAlerts"];
-            /** @description The approvals and sign-offs that wait for a person. */
+            /** @description The pending approvals of requests and of model versions. */
             waiting?: components["schemas"]["Attention"][];
             recent: components["schemas"]["Operation"][];
         };
@@ -9742,7 +9742,7 @@ export interface components {
             /** @description Return why the version was deprecated or withdrawn. */
             readonly reason: string;
             readonly versions: components["schemas"]["Version"][];
-            /** @description Return the README as its publisher wrote it. */
+            /** @description Return the README as its provider wrote it. */
             readonly readme_markdown: string;
             /** @description Return the README as sanitized HTML. */
             readonly readme_html: string;
@@ -9902,23 +9902,23 @@ export interface components {
             /** @description The maximum number of rows per page. */
             limit: number;
         };
-        /** @description A web page of a service. */
+        /** @description A web UI of a service. */
         Page: {
             name: string;
             title: string;
             /** @description Not declared by the package: detected from the port's name or number. */
             found: boolean;
-            /** @description URL of the page. Visitors without a session are redirected to the portal. */
+            /** @description URL of the web UI. Visitors without a session are redirected to the portal. */
             url: string;
-            /** @description Portal path that signs the user in to the page and redirects to it. */
+            /** @description Portal path that signs the user in to the web UI and redirects to it. */
             open_path: string;
         };
-        /** @description The web pages of a service. `refusal` says why they cannot be opened. */
+        /** @description The web UIs of a service. `refusal` says why they cannot be opened. */
         Pages: {
             results: components["schemas"]["Page"][];
             refusal: string;
         };
-        /** @description A plot. `problem` says why it, or a part of it, could not be read. */
+        /** @description A graph. `problem` says why it, or a part of it, could not be read. */
         Panel: {
             id: string;
             title: string;
@@ -9953,7 +9953,7 @@ export interface components {
             hook_seconds?: number;
             /** @description Take the cluster's current mirrors and SELinux setting. Pods may restart. */
             use_cluster_settings?: boolean;
-            /** @description Share the service under a domain; null stops sharing. Changes the values that its package declares. */
+            /** @description Expose the service on a domain; null removes the domain. Changes the values that its package declares. */
             domain?: components["schemas"]["DomainRequest"] | null;
         };
         /** @description A pause of all policies. */
@@ -10027,7 +10027,7 @@ export interface components {
             hook_seconds?: number;
             /** @description Take the cluster's current mirrors and SELinux setting. Pods may restart. */
             use_cluster_settings?: boolean;
-            /** @description Share the service under a domain; null stops sharing. Changes the values that its package declares. */
+            /** @description Expose the service on a domain; null removes the domain. Changes the values that its package declares. */
             domain?: components["schemas"]["DomainRequest"] | null;
             /**
              * @description Treat the values as a merge patch, as in PATCH of the service.
@@ -10045,7 +10045,7 @@ export interface components {
             namespace?: string;
             /**
              * Format: date-time
-             * @description The newest backup up to it; of an archive, this moment.
+             * @description Restore the newest backup up to this time; with a WAL archive, exactly this point in time.
              */
             at?: string;
             /** @description A merge patch over the values that it inherits. */
@@ -10113,7 +10113,7 @@ export interface components {
             readonly last_action: components["schemas"]["PolicyAction"] | null;
             /**
              * Format: date-time
-             * @description Return, for upkeep, when its procedure last succeeded, also at a person's request.
+             * @description Return, for scheduled maintenance, when its procedure last succeeded, including manual runs.
              */
             readonly completed_at: string | null;
         };
@@ -10209,7 +10209,7 @@ export interface components {
             name: string;
             is_active: boolean;
             is_administrator: boolean;
-            /** @description False if only an organization vouches for the address. */
+            /** @description False if only an organization has verified the address. */
             is_address_confirmed: boolean;
             /** Format: date-time */
             last_signed_in_at: string | null;
@@ -10360,7 +10360,7 @@ export interface components {
             data_of?: string[];
             /** @description Services that start empty, in spite of `data`. */
             empty?: string[];
-            /** @description By service, a shell command that runs in its pod before others start. If it fails, the data goes. */
+            /** @description By service, a shell command that runs in its pod before others start. If it fails, the data is deleted. */
             scrub?: {
                 [key: string]: string;
             };
@@ -10397,7 +10397,7 @@ export interface components {
              */
             limit?: number;
             /**
-             * @description A preview is removed so long after its last commit.
+             * @description How long after its last commit a preview is removed.
              * @default 72
              */
             hours?: number;
@@ -10582,7 +10582,7 @@ export interface components {
         /** @description How a standby is promoted. */
         PromoteStandbyRequest: {
             /**
-             * @description Confirms that the source takes no writes. What the standby lacks is lost.
+             * @description Confirms that the source accepts no writes. Writes that the standby has not received are lost.
              * @default false
              */
             source_is_off?: boolean;
@@ -10757,9 +10757,9 @@ export interface components {
             /** @description Why it cannot be made public; empty when it can. */
             refusal: string;
             is_public: boolean;
-            /** @description It is public, and admits clients without TLS. */
+            /** @description It is public, and accepts clients without TLS. */
             is_clear_text: boolean;
-            /** @description Empty: everybody, if it is public. */
+            /** @description If empty and the service is public, all addresses are allowed. */
             allowed: string[];
             /** @description Without the password; empty until it can be verified. */
             uri: string;
@@ -11084,7 +11084,7 @@ export interface components {
             /** @description The maximum number of rows per page. */
             limit: number;
         };
-        /** @description The confirmation that both services may take writes. */
+        /** @description The confirmation that both services may accept writes. */
         ReleaseFormerPrimaryRequest: {
             /** @description The name of the service. */
             confirm: string;
@@ -11104,7 +11104,7 @@ export interface components {
             results: components["schemas"]["ReleaseNotes"][];
         };
         /**
-         * @description What an uninstall would do: `data` is kept unless its deletion is requested; `deleted` and `kept` always apply.
+         * @description What an uninstall would do: `data` is retained unless deletion is requested; `deleted` and `kept` always apply.
          *
          *     `is_current` is false where the cluster could not be read and the last known state is returned.
          */
@@ -11140,7 +11140,7 @@ export interface components {
             pypi_mirror?: string;
             maven_mirror?: string;
         };
-        /** @description The playbook to run. For a sign with a node, `confirm` is the name of that node, which must be off. */
+        /** @description The playbook to run. For a symptom with a node, `confirm` is the name of that node, which must be off. */
         RepairRequest: {
             playbook: components["schemas"]["PlaybookEnum"];
             /** @default  */
@@ -11405,7 +11405,7 @@ export interface components {
             namespace?: string;
             /**
              * Format: date-time
-             * @description The newest backup up to it; of an archive, this moment.
+             * @description Restore the newest backup up to this time; with a WAL archive, exactly this point in time.
              */
             at?: string;
             /** @description A merge patch over the values that it inherits. */
@@ -11430,7 +11430,7 @@ export interface components {
              */
             at?: string | null;
         };
-        /** @description A span of time to any moment of which an archive can be restored. The last one ends at its latest check. */
+        /** @description A time range in which point-in-time recovery is possible. The last one ends at its latest check. */
         RestoreWindow: {
             /** Format: date-time */
             start: string;
@@ -11469,7 +11469,7 @@ export interface components {
              */
             database?: string;
         };
-        /** @description The ids of differences. */
+        /** @description The ids of drifted fields or objects. */
         RevertRequest: {
             differences: string[];
         };
@@ -11508,7 +11508,7 @@ export interface components {
         };
         /** @enum {string} */
         RevisionStatusEnum: "current" | "superseded" | "failed";
-        /** @description What the containers of a service should request. `detail` says what that rests on, or what is missing. */
+        /** @description What the containers of a service should request. `detail` says what that is based on, or what is missing. */
         RightSizing: {
             state: components["schemas"]["RightSizingStateEnum"];
             detail: string;
@@ -11543,7 +11543,7 @@ export interface components {
         RollbackRequest: {
             revision: number;
         };
-        /** @description A rollout as its publisher sees it: counts and causes, without identifying any service. */
+        /** @description A rollout as its provider sees it: counts and causes, without identifying any service. */
         Rollout: {
             /** Format: uuid */
             id: string;
@@ -11673,9 +11673,19 @@ export interface components {
             operation: components["schemas"]["Operation"] | null;
             /**
              * Format: uuid
-             * @description The service whose model waits for sign-off.
+             * @description The service whose model awaits approval.
              */
             waiting_model_id: string | null;
+            /** @description Only a sample that an owner has created has one. */
+            grant: components["schemas"]["SampleGrant"] | null;
+        };
+        /** @description The grant by which the sample's provider manages one of its services. */
+        SampleGrant: {
+            /** Format: uuid */
+            id: string;
+            provider: string;
+            /** Format: uuid */
+            service_id: string;
         };
         /** @description The component to scale and its number of replicas. */
         ScaleRequest: {
@@ -11757,7 +11767,7 @@ export interface components {
             secret: string;
             key: string;
         };
-        /** @description A line of a plot: a value for each of `times`, null for a gap. `limit` marks a request, limit or size. */
+        /** @description A series of a graph: a value for each of `times`, null for a gap. `limit` marks a request, limit or size. */
         Series: {
             label: string;
             values: (number | null)[];
@@ -11774,9 +11784,9 @@ export interface components {
             readonly package: components["schemas"]["ServicePackage"];
             version: string;
             version_state: components["schemas"]["VersionStateEnum"];
-            /** @description Why its publisher deprecated or withdrew the version. */
+            /** @description Why its provider deprecated or withdrew the version. */
             version_reason: string;
-            /** @description The version or package that its publisher says to use in its place. */
+            /** @description The replacement that its provider recommends: a version or a package. */
             successor: string;
             /** @description The release channel that the service follows. */
             channel?: string | null;
@@ -11820,7 +11830,7 @@ export interface components {
             readonly has_deployments: boolean;
             /**
              * Format: date-time
-             * @description When the data that it kept is deleted.
+             * @description When its retained data is deleted.
              */
             delete_data_at: string | null;
             stack: components["schemas"]["StackRef"] | null;
@@ -11912,7 +11922,7 @@ export interface components {
             is_queue: boolean;
             /** @description The names of its source's. */
             kept_variables: string[];
-            /** @description Those of them that may open the source's accounts elsewhere. */
+            /** @description Those of them that may give access to the source's external accounts. */
             credentials: string[];
             /** @description What does not run because of them. */
             held: string[];
@@ -11938,12 +11948,12 @@ export interface components {
         };
         /** @description What a service imports from, and its latest import. */
         ServiceImport: {
-            /** @description Of the URIs. */
+            /** @description The schemes of the accepted URIs. */
             schemes: string[];
             takes_files: boolean;
             /** @description Whether schemas can be left out. */
             excludes_schemas: boolean;
-            /** @description Why it takes no import now; empty when it does. */
+            /** @description Why it cannot import now; empty when it can. */
             refusal: string;
             latest: components["schemas"]["Import"] | null;
         };
@@ -11975,7 +11985,7 @@ export interface components {
             observed_seconds: number;
             down_seconds: number;
             outages: number;
-            /** @description The mean of the outages that have ended. */
+            /** @description The mean duration of the outages that have ended. */
             seconds_to_recover: number | null;
         };
         /** @description Whether a service can be managed by its provider; `grant` is null unless it is. */
@@ -11999,7 +12009,7 @@ export interface components {
         ServiceNodes: {
             results: components["schemas"]["ServiceNode"][];
         };
-        /** @description The package of a service, with its publisher. */
+        /** @description The package of a service, with its provider. */
         ServicePackage: {
             name: string;
             /** @description The first part of the package reference provider/name. */
@@ -12069,7 +12079,7 @@ export interface components {
             namespaces: components["schemas"]["NamespaceTotal"][];
             labels: components["schemas"]["LabelTotal"][];
         };
-        /** @description The usage of a service under one plan; data kept after an uninstall has no plan. */
+        /** @description The usage of a service under one plan; data retained after an uninstall has no plan. */
         ServiceUsage: {
             /**
              * Format: double
@@ -12138,7 +12148,7 @@ export interface components {
         SetActionEnum: "install" | "change" | "retry" | "wait" | "adopt" | "prune" | "release" | "keep" | "none";
         /** @description A YAML file with any number of documents. */
         SetFileRequest: {
-            /** @description For errors, and for the mark on its services. */
+            /** @description For errors, and to record the source of its services. */
             name: string;
             text: string;
         };
@@ -12179,7 +12189,7 @@ export interface components {
             cpu?: string;
             memory?: string;
             storage?: string;
-            /** @description What each container may write to its node's disk; at first 5Gi. */
+            /** @description The ephemeral storage limit of each container; 5Gi by default. */
             scratch?: string;
             gpu?: number;
             services?: number;
@@ -12240,7 +12250,7 @@ export interface components {
             version: string;
             plan: string;
             verdict: components["schemas"]["VerdictEnum"];
-            /** @description Return the reason of its verdict. */
+            /** @description Return the reason for its health status. */
             readonly reason: string;
             /** Format: date-time */
             since: string | null;
@@ -12275,7 +12285,7 @@ export interface components {
             /** @description The name of the portal's identity provider. */
             provider: string | null;
             requires_sso: boolean;
-            /** @description If not empty, one of them is awaited. */
+            /** @description If not empty, the sign-in needs one of them next. */
             factors: string[];
             linking: components["schemas"]["PendingLink"] | null;
             /** @description Why the last single sign-on failed. */
@@ -12377,7 +12387,7 @@ export interface components {
             admits: components["schemas"]["AdmitsEnum"];
             domains: string[];
             is_catalog_public: boolean;
-            /** @description Nobody can sign up while there is one. */
+            /** @description What prevents sign-up, if anything. */
             obstacles: string[];
             limits: components["schemas"]["SignUpLimit"][];
             invitations: components["schemas"]["SignUpLink"][];
@@ -12385,7 +12395,7 @@ export interface components {
         /** @description Changes of the sign-up settings. */
         SignUpSettingsRequest: {
             admits?: components["schemas"]["AdmitsEnum"];
-            /** @description The mail domains that `domains` admits, without their subdomains. */
+            /** @description The mail domains that `domains` allows, without their subdomains. */
             domains?: string[];
             is_catalog_public?: boolean;
         };
@@ -12455,7 +12465,7 @@ export interface components {
             /** Format: email */
             created_by?: string | null;
         };
-        /** @description The health of a stack: the worst verdict among its services, and which service has it. */
+        /** @description The health of a stack: the worst status among its services, and which service has it. */
         StackHealth: {
             verdict: components["schemas"]["VerdictEnum"];
             reason: string;
@@ -12537,7 +12547,7 @@ export interface components {
         StackUninstallRequest: {
             /** @default false */
             delete_data?: boolean;
-            /** @description Keep the data for 14 days, then delete it. */
+            /** @description Retain the data for 14 days, then delete it. */
             delete_data_later?: boolean;
             /** @default  */
             confirm?: string;
@@ -12988,7 +12998,7 @@ export interface components {
         UninstallRequest: {
             /** @default false */
             delete_data?: boolean;
-            /** @description Keep the data for 14 days, then delete it. */
+            /** @description Retain the data for 14 days, then delete it. */
             delete_data_later?: boolean;
             /** @default  */
             confirm?: string;
@@ -13111,7 +13121,7 @@ export interface components {
             plan: string;
             volumes: components["schemas"]["VolumeSize"][];
         };
-        /** @description The number of services by verdict; verdicts without services are omitted. */
+        /** @description The number of services by health status; statuses without services are omitted. */
         VerdictCounts: {
             healthy?: number;
             progressing?: number;
@@ -13156,15 +13166,15 @@ export interface components {
             maven_mirror?: string;
             /** @description Of one package; by default the newest. */
             version?: string;
-            /** @description Run the conformance suite on the replicated plan of each of `packages`. */
+            /** @description Run the conformance tests on the replicated plan of each of `packages`. */
             conformance?: boolean;
-            /** @description In the suite, a step names a node to turn off and later on again, and waits for that. */
+            /** @description In the conformance tests, a step names a node to turn off and later on again, and waits for that. */
             lose_node?: boolean;
-            /** @description Publish the suite's result with the version; for an owner of its provider. */
+            /** @description Publish the conformance result with the version; for an owner of its provider. */
             publish?: boolean;
-            /** @description In place of the suite's checks, so many random transitions. With `lose_node`, also drains. */
+            /** @description Run a soak test with this many random changes instead of the conformance tests. With `lose_node`, also drains. */
             soak?: number;
-            /** @description Decides the soak's steps; by default random. */
+            /** @description The seed that determines the soak test's steps; by default random. */
             seed?: number;
         };
         /** @description One published version. */
@@ -13199,7 +13209,7 @@ export interface components {
             is_open: boolean;
             is_catalog_public: boolean;
         };
-        /** @description A volume that was kept, with when it was created and since when it has been kept. */
+        /** @description A retained volume, with when it was created and since when it has been retained. */
         Volume: {
             /** Format: uuid */
             id: string;
@@ -13215,7 +13225,7 @@ export interface components {
             kept_since: string;
             operation: components["schemas"]["Operation"] | null;
         };
-        /** @description The backup of one volume. After a drill, `counted` or `problem` says how that ended. */
+        /** @description The backup of one volume. After a test restore, `counted` or `problem` says how that ended. */
         VolumeBackup: {
             /** @description Its ID in restic, or in the archive. */
             snapshot: string;
@@ -13231,11 +13241,11 @@ export interface components {
             drilled_at: string | null;
             counted: string;
             problem: string;
-            /** @description A server started on it and answered. Else a drill has only read it. */
+            /** @description A server started on it and answered. Otherwise the test restore has only read it. */
             is_verified?: boolean;
             /** @description What its export lacks. */
             warnings?: string[];
-            /** @description The least that a drill has to count, by unit. */
+            /** @description The minimum that a test restore has to count, by unit. */
             holds?: {
                 [key: string]: number;
             };
@@ -13251,12 +13261,12 @@ export interface components {
             last_at: string | null;
             /** @description What its backups leave out. */
             note?: string;
-            /** @description Any moment can be restored. Turning backups on or off restarts the servers. */
+            /** @description Point-in-time recovery is supported. Turning backups on or off restarts the servers. */
             is_continuous?: boolean;
         };
         /** @enum {string} */
         VolumeBackupStatusStateEnum: "on" | "off" | "no_storage" | "unsupported";
-        /** @description The newest 200 backups as the storage last listed them, and the latest backup or drill that was requested. */
+        /** @description The newest 200 backups as the storage last listed them, and the latest backup or test restore requested. */
         VolumeBackups: {
             status: components["schemas"]["VolumeBackupStatus"];
             results: components["schemas"]["VolumeBackup"][];
@@ -15203,11 +15213,11 @@ export interface operations {
                 category?: "caches" | "cluster-tools" | "compute" | "databases" | "developer-tools" | "machine-learning" | "networking" | "observability" | "other" | "security" | "storage" | "streaming" | "web";
                 /** @description `next` or `previous` of a page, or the cursor in it. */
                 cursor?: string;
-                /** @description One card for all packages of a name, with the number of publishers. */
+                /** @description One card for all packages of a name, with the number of providers. */
                 grouped?: boolean;
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
-                /** @description Only packages with exactly this name, from any publisher. */
+                /** @description Only packages with exactly this name, from any provider. */
                 name?: string;
                 /** @description Words to search for; typos are tolerated. */
                 q?: string;
@@ -20080,7 +20090,7 @@ export interface operations {
                 stack?: string[];
                 /** @description `present` when left out. May be repeated. */
                 state?: ("all" | "planned" | "present" | "scratch" | "uninstalled")[];
-                /** @description The health verdict. May be repeated. */
+                /** @description The health status. May be repeated. */
                 verdict?: ("degraded" | "failed" | "healthy" | "progressing" | "suspended" | "unknown")[];
             };
             header?: never;
@@ -20245,7 +20255,7 @@ export interface operations {
                 stack?: string[];
                 /** @description `present` when left out. May be repeated. */
                 state?: ("all" | "planned" | "present" | "scratch" | "uninstalled")[];
-                /** @description The health verdict. May be repeated. */
+                /** @description The health status. May be repeated. */
                 verdict?: ("degraded" | "failed" | "healthy" | "progressing" | "suspended" | "unknown")[];
             };
             header?: never;
@@ -22624,7 +22634,7 @@ export interface operations {
                 cursor?: string;
                 /** @description Rows per page, 50 by default. More than 200 means 200; `limit` of the page is the value used. */
                 limit?: number;
-                /** @description `true`: only those that need the provider. */
+                /** @description `true`: only those that need the provider's attention. */
                 open?: boolean;
             };
             header?: never;
@@ -26453,7 +26463,7 @@ export interface operations {
     models_drift: {
         parameters: {
             query?: {
-                /** @description By default the one with the most traffic. A version that the gate has stopped is shown as it was then. */
+                /** @description By default the one with the most traffic. A version that the promotion rules have stopped is shown as it was then. */
                 version?: string;
             };
             header?: never;
@@ -28730,7 +28740,7 @@ export interface operations {
     backups_download: {
         parameters: {
             query?: {
-                /** @description Only tell whether it may be downloaded, by 204. */
+                /** @description Only check whether it may be downloaded; the response is then 204. */
                 check?: boolean;
             };
             header?: never;

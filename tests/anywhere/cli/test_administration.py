@@ -88,7 +88,7 @@ def test_a_dry_run_says_whether_an_install_fits(aw: CommandLine):
     ("given", "reason"),
     [
         (("valkey", "1st"), "Begin with a letter."),
-        (("valkey", "cache", "--namespace", "kube-system"), "kube-system belongs to the cluster itself."),
+        (("valkey", "cache", "--namespace", "kube-system"), "kube-system is a system namespace."),
         (("monitoring", "watch", "--namespace", "watch"), "Monitoring works only in the namespace monitoring"),
     ],
 )

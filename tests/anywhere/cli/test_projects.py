@@ -147,14 +147,14 @@ def test_a_copy_takes_variables_of_its_own_or_holds_its_workers_back(aw: Command
     aw.run("install", "webapp", "web", "--values", "values.yaml", "--project", "till", "--wait")
     own = ("--env", "web/MODE=a/b=c", "--secrets-file", "test.env")
     plan = aw.run("environments", "copy", "till", "own", *own, "--secret", "PAY", "--wait", stdin="test-key\n")
-    assert "its own MODE, PAY, SMS" in plan and "test-" not in plan and "Held back" not in plan
+    assert "its own MODE, PAY, SMS" in plan and "test-" not in plan and "Paused until" not in plan
     assert {"name": "MODE", "value": "a/b=c", "is_secret": False} in aw.json(
         "env", "list", "web", "--environment", "till/own"
     )
     assert "typed" not in aw.run("environments", "copy", "till", "x", "--secret", "PAY=typed", code=2)
 
     assert "accept-credentials till/held" in aw.run("environments", "copy", "till", "held", *own, "--wait")
-    assert "holds back the worker charge: it has its source's PAY." in aw.run("environments", "show", "till/held")
+    assert "has paused the worker charge: it has its source's PAY." in aw.run("environments", "show", "till/held")
     aw.run("environments", "accept-credentials", "till/held", "--wait")
     assert aw.json("environments", "show", "till/held")["held"] == []
 

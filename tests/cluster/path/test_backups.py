@@ -91,7 +91,8 @@ def test_any_chart_is_restored_without_its_namespace_and_a_damaged_or_missing_ba
         s3.put_object(Bucket=bucket, Key=key, Body=bytes(content))
     assert aw.json("backups", "drill", "again", "--wait", code=None)["error"]["code"] == "backup.drill_failed"
     listed = aw.json("backups", "list", "again")
-    assert (listed["results"][0]["counted"], "drill of again-notes failed" in listed["status"]["detail"]) == ("", True)
+    assert listed["results"][0]["counted"] == ""
+    assert "test restore of again-notes failed" in listed["status"]["detail"]
 
     with forward(store, store, 8333) as port:
         s3 = s3_client.store(f"127.0.0.1:{port}", login, attempts=5)

@@ -156,7 +156,8 @@ def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, disks, power, ind
     assert checks["upgrade"]["detail"] == ("" if has_previous else errors.NO_PREVIOUS)
     assert checks["grow"]["detail"] == (errors.GROWTH_REFUSED if engine == "nats" else "")
     shown = aw.json("catalog", "show", engine)["conformance"]
-    assert {"Survives a node", "Restores"} <= set(shown["promises"])
+    backups = "Configuration backup" if engine == "rabbitmq" else "Backup and restore"
+    assert {"High availability", backups} <= set(shown["promises"])
     assert json.loads((folder / "conformance.json").read_text())["checks"] == list(checks.values())
 
 

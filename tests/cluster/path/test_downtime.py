@@ -161,7 +161,7 @@ def _failovers(told: Told, former: str) -> list[dict[str, Any]]:
 
 
 def _is_paged(told: Told, service: Watched) -> bool:
-    about = [one for one in _messages(told) if one["title"] == f"{service.package} does not take writes"]
+    about = [one for one in _messages(told) if one["title"] == f"{service.package} does not accept writes"]
     return bool(about) and (about[-1]["severity"], about[-1]["event"]) in (
         ("critical", "opened"),
         ("critical", "unsteady"),

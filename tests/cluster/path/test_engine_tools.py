@@ -242,6 +242,6 @@ def test_a_row_deleted_while_a_server_was_off_stays_deleted_since_the_portal_rep
     runs = [
         (run["reason"], run["outcome"]) for run in aw.json("policies", "history", cassandra) if run["kind"] == "upkeep"
     ]
-    assert runs == [("A pod was away, and may have missed writes.", "succeeded")]
+    assert runs == [("A pod was down, and may have missed writes.", "succeeded")]
     purge_tombstones("repaired", 0, 1)
     assert execute(ConsistencyLevel.ALL, *(f"SELECT id FROM {table}" for table in tables)) == [[2], [1, 2]]

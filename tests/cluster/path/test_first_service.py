@@ -38,5 +38,6 @@ def test_three_commands_lead_to_a_record_from_kafka(person: Newcomer, kubectl: K
             person.run("install", "kafka", name, "--wait")
             assert person.run("console", name, stdin=WRITE_AND_READ).splitlines()[-1] == "hello"
         finally:
+            person.run("uninstall", name, "--delete-data", "--confirm", name, "--wait")
             cluster = portal.output.partition("install kafka events --cluster ")[2].split()[0]
             person.run("clusters", "remove", cluster, "--forget")

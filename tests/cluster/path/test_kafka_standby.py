@@ -87,7 +87,7 @@ def test_a_move_under_writes_loses_no_record_and_each_group_goes_on(aw, kubectl,
         assert moved["state"] == "succeeded", moved["error"]
         count, last = writer.result()
     print(f"{count} writes; the move ended {time.monotonic() - last:.0f} s after the last")
-    assert "take over" in str(moved["steps"])
+    assert f"Promote {name} on " in str(moved["steps"])
     node = second("get", "nodes", "-o", "jsonpath={.items[0].status.addresses[0].address}")
     done(aw, "services", "change", name, "--set", f"external.host={node}")
 

@@ -165,7 +165,7 @@ def test_a_declared_topic_is_changed_in_the_browser(aw, events):
         page.get_by_role("menuitem", name="Change").click()
         page.get_by_role("dialog").get_by_label("Settings").fill("retention.ms = 88888888")
         page.get_by_role("dialog").get_by_role("button", name="Change").click()
-        expect(page.get_by_text("has changed the topic").first).to_be_visible(timeout=240_000)
+        expect(page.get_by_text("Topic changed").first).to_be_visible(timeout=240_000)
     assert events.settings("listed")["retention.ms"] == "88888888"
     assert "88888888" in aw.run("services", "values", events.name)
 

@@ -141,7 +141,7 @@ def submit_dialog(page: Page, button: str, label: str, text: str) -> None:
 
 def repair_from_the_dashboard(provider: Seat, customer: Customer) -> None:
     page = provider.open("/p/anywhere")
-    needs = page.get_by_role("region", name="Needs you")
+    needs = page.get_by_role("region", name="Needs attention")
     needs.get_by_role("button", name="Acknowledge").click()
     needs.get_by_role("link", name=f"{customer.name} of").click()
     page.get_by_role("button", name="Actions").click()
@@ -151,7 +151,7 @@ def repair_from_the_dashboard(provider: Seat, customer: Customer) -> None:
 
 
 def resolve(provider: Seat, customer: Customer) -> None:
-    needs = provider.open("/p/anywhere").get_by_role("region", name="Needs you")
+    needs = provider.open("/p/anywhere").get_by_role("region", name="Needs attention")
     needs.get_by_text("Recovered").wait_for(timeout=2 * MINUTE)
     needs.get_by_role("button", name="Resolve").click()
     submit_dialog(provider.page, "Resolve", "Message", "We have restored its command.")

@@ -197,7 +197,7 @@ def test_the_loop_from_training_to_retraining(
     (file := tmp_path / "values.json").write_text(
         json.dumps({"models": [{"version": "2", "weight": 100, "claim": "a"}]})
     )
-    assert "Go-live rules set" in aw.run("services", "change", "prices", "--values", str(file), "--json", code=4)
+    assert "Promotion rules set" in aw.run("services", "change", "prices", "--values", str(file), "--json", code=4)
     alias = "import registry; print(registry.call('registered-models/alias', name='prices', alias='live-prices'))"
     command = ("-n", name, "exec", "deployment/tracking", "--", "env", "-C", "/etc/anywhere", "python", "-c", alias)
     aw.wait_for(lambda: "'version': '4'" in kubectl(*command), 60, "the alias follows")
@@ -210,6 +210,6 @@ def _approve_in_browser(aw: CommandLine, service: str, pictures: Path) -> None:
         open_tab(page, "Versions")
         expect(page.get_by_role("figure").filter(has_text="area")).to_contain_text("Drifted", timeout=60_000)
         page.screenshot(path=pictures / "versions.png", full_page=True)
-        page.get_by_role("button", name="Sign off version 4").click()
-        page.get_by_role("dialog").get_by_role("button", name="Sign off").click()
+        page.get_by_role("button", name="Approve version 4").click()
+        page.get_by_role("dialog").get_by_role("button", name="Approve").click()
         expect(page.get_by_role("dialog")).to_have_count(0, timeout=60_000)

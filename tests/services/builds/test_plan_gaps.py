@@ -147,7 +147,7 @@ def test_a_warning_ends_with_its_setting(source, words, remedy):
         ({"requirements.txt": 'numpy==1.26.4 ; python_version >= "3.9" and python_version < "4.0"'}, "numpy 1.26.4"),
         ({"requirements.txt": "greenlet==3.2.2", ".python-version": "3.14"}, "newer than greenlet 3.2.2"),
         (render(healthCheckPath="/up?a=1,replicas=0"), r"(--set 'health.path=/up?a=1\,replicas=0')"),
-        ({"requirements.txt": "psycopg", "main.py": "A = os.environ['PGHOST']"}, "--bind SERVICE"),
+        ({"requirements.txt": "psycopg", "main.py": "A = os.environ['PGHOST']"}, "is bound to none"),
         ({**package(), ".nvmrc": "lts/iron"}, "asks for Node.js 20"),
         ({**package(engines={"yarn": "4.x"}), "yarn.lock": ""}, "asks for yarn 4.x, and the plan uses yarn 1"),
         ({**PYTHON, ".python-version": "pypy3.10"}, "asks for Python pypy3.10"),

@@ -63,7 +63,7 @@ def test_a_sound_package_passes_every_check_and_its_card_says_so(world, storage)
     (avoiding,) = (job["affinity"] for job in world.cell.jobs if "NotIn" in str(job.get("affinity")))
     assert "['n1']" in str(avoiding) and not world.cell.is_off()
     (card,) = factories.client(world.owner).get("/api/v1/catalog/packages/?q=ring").json()["results"]
-    assert card["conformance"]["promises"] == ["Survives a node", "Restores", "Rotates passwords"]
+    assert card["conformance"]["promises"] == ["High availability", "Backup and restore", "Password rotation"]
     assert card["conformance"]["caveats"] == ["Functions are not backed up."]
     assert shown(world, "ring/?version=0.9.0") is None
     publish(world, "1.1.0")

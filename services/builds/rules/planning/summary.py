@@ -116,10 +116,7 @@ def notes(plan: BuildPlan, values: Mapping[str, Any]) -> list[str]:
     found = list(plan.notes)
     for binding in needs(plan, values):
         if not text_at(values, "bindings", binding):
-            found.append(
-                f"It seems to need {_SERVICES[binding]}, and is bound to none. Add one or bind an existing one (CLI:"
-                " --bind SERVICE)."
-            )
+            found.append(f"It seems to need {_SERVICES[binding]}, and is bound to none. Bind a new or an existing one.")
     found += _notes_on_hosts(plan, values, given)
     start = Pick(text_at(values, "command"), SETTINGS) or plan.processes.get("web", Pick())
     if _LOCAL_SERVER.search(start.value[:500]):

@@ -147,7 +147,7 @@ def failure(run: Run, watch: HookWatcher, message: str) -> OperationFailed | Non
     shown = [redact.text(line, run.secrets, 400) for line in lines]
     cause_document: dict[str, Any] = {"kind": "Pod", "name": pod, "reason": "helm.hook_failed", "message": message}
     title = f"The hook {hook} failed"
-    ways = [hook_failed(hook or "it")]
+    ways = [hook_failed()]
     if why is not None:
         cause_document |= {"kind": why.kind, "name": why.name, "reason": why.code, "message": why.detail}
         title = f"The hook cannot run: {why.title}"

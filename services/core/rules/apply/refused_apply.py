@@ -92,12 +92,12 @@ def _subject(user: str) -> str:
     return f"--serviceaccount={user.removeprefix(prefix)}" if user.startswith(prefix) else f"--user={user}"
 
 
-def hook_failed(name: str) -> Action:
+def hook_failed() -> Action:
     """Return the action that skips a failing hook."""
     return {
         "action": SKIP_HOOKS,
         "title": "Continue without hooks",
-        "detail": f"Applies the rest, and runs neither {name} nor any other hook this time.",
+        "detail": "Applies the rest, and runs none of the chart's hooks this time.",
     }
 
 

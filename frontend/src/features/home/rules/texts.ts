@@ -4,7 +4,7 @@ import { count, pluralize } from '../../../lib/format'
 export const homeTexts = {
   affected: (names: string[]) => `Also affected: ${names.join(', ')}`,
   installFirst: 'Install the first one from the catalogue.',
-  nothingToDo: 'Nothing needs attention',
+  nothingToDo: 'No action needed',
   toDo: (needs: number) => `${count(needs, 'item')} ${pluralize(needs, 'needs', 'need')} attention`,
   allHealthy: (all: number) => pluralize(all, 'Your service is healthy.', `All ${all} services are healthy.`),
   someHealthy: (healthy: number, all: number) =>
