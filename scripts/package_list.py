@@ -13,7 +13,8 @@ PACKAGES = """\
 # Bundled packages
 
 `anywhere install NAME` takes each name on this page, which `make schema` writes from the packages. You can also
-[add any Helm repository](../how-to/add-a-repository.md), or [package a service](../how-to/package-a-service.md) of your own.
+[add any Helm repository](../how-to/add-a-repository.md), or
+[package a service](../how-to/package-a-service.md) of your own.
 
 ## Services
 
@@ -24,7 +25,8 @@ PACKAGES = """\
 STACKS = """
 ## Applications and stacks
 
-Each of these installs several services as one, such as [an application](../how-to/install-an-application.md) with its database.
+Each of these installs several services as one, such as [an application](../how-to/install-an-application.md)
+with its database.
 
 | name | title | what it is |
 |---|---|---|"""

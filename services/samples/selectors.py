@@ -42,7 +42,7 @@ def provider_of(organization: Organization) -> Provider | None:
 def package_of(organization: Organization) -> Package | None:
     """Return the package that the sample's provider offers to manage."""
     provider = provider_of(organization)
-    return provider and provider.packages.filter(name=PACKAGE).first()
+    return provider.packages.filter(name=PACKAGE).first() if provider else None
 
 
 def operations_of(organization: Organization) -> QuerySet[Operation]:

@@ -195,7 +195,7 @@ def _in_group(path: Path, words: Sequence[str]) -> list[Guess]:
             return found
         if subcommands((*path, inner)):
             return []
-    synonyms = next((verbs for verbs in VERBS if verb in verbs), ())
+    synonyms: tuple[str, ...] = next((verbs for verbs in VERBS if verb in verbs), ())
     if synonyms == SHOWING:
         has_name = rest and not rest[0].startswith("-")
         synonyms = (*SHOWING, "list") if has_name else ("list", *SHOWING)

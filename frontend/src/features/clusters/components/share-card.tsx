@@ -99,7 +99,7 @@ export function ShareCard({ org, share }: { org: string; share: ClusterShare }):
         onConfirm={() => end.mutate()}
       >
         {share.registration
-          ? `The namespace is permanently deleted, with ${count(share.usage.services.used, 'service')} and all data in it.`
+          ? `The namespace is permanently deleted, with ${count(share.usage.services.used, 'service')} and all data.`
           : 'The offer and its empty namespace are deleted.'}
       </ConfirmDialog>
     </section>

@@ -31,7 +31,7 @@ export function CheckDialog({
     >
       <p>
         {isProbe
-          ? 'The portal connects to the service as a client would, and updates its health status. Your data is not changed.'
+          ? 'The portal connects as a client would, and updates the health status. Your data is not changed.'
           : 'Helm runs the tests that come with the chart. They start pods, and may write to the service.'}
       </p>
     </ConfirmDialog>

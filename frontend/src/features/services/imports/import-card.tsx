@@ -59,7 +59,7 @@ function Steps({ service, org, latest }: ServiceProps & { latest: Import }): Rea
     cancel: {
       title: 'Cancel the import',
       verb: 'Cancel the import',
-      text: 'Everything that the import created on the source is removed. The copy stays, unless it is still being made.',
+      text: 'All that the import created on the source is removed. The copy stays, unless it is still being made.',
       request: cancel,
       run: () => cancel.mutate(false, { onSuccess: close }),
     },

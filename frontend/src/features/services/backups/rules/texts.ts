@@ -8,7 +8,7 @@ export const backupTexts = {
   offer: 'Encrypted backups are taken every night, with a weekly test restore. No pod restarts.',
   retention: 'Every backup for 2 days, then 7 daily, 4 weekly and 6 monthly',
   continuousOffer:
-    'With backups, all writes are archived and encrypted, so you can restore to any point in time. A test restore runs weekly.',
+    'Backups archive all writes, encrypted, so you can restore to any point in time. A test restore runs weekly.',
   continuous: 'Later writes are archived too. The latest restorable time is updated every ten minutes.',
   download: 'A dump of the current data, in the engine’s standard format. The download is recorded in the audit trail.',
   continuousRetention: (days?: number | null) => (days ? count(days, 'day') : 'Set by the package'),
