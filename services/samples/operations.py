@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from functools import partial
 from pathlib import Path
 
@@ -14,7 +15,7 @@ from anywhere.clusters import practice
 from anywhere.clusters.errors import PracticeUnavailable, cluster_was_removed
 from anywhere.clusters.models import Cluster, ClusterState
 from anywhere.lib.errors import UserFault
-from anywhere.operations.errors import Cancelled, CheckAgain, OperationFailed
+from anywhere.operations.errors import Cancelled, CheckAgain, OperationFailed, RetryLater, WaitFor
 from anywhere.operations.models import Operation
 from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
@@ -60,10 +61,16 @@ def furnish(run: Run) -> None:
         raise children.as_failure(cluster_was_removed("The sample's cluster"))
     with children.unless_stopped(run):
         environment = actions.environment_on(cluster, user)
-    _hurry(run, cluster)
+    with _quick_pods(run, cluster):
+        _fill(run, environment, user)
+    run.result = {"project": environment.project.name}
+
+
+def _fill(run: Run, environment: Environment, user: User) -> None:
+    organization = run.operation.organization
     children.delegate_in_turn(run, "provider", partial(provider.request_package, organization, user), kind="publish")
     children.delegate_in_turn(run, "services", partial(_apply, environment, user), kind="apply_set")
-    services = services_in(cluster.pk, environment.namespace)
+    services = services_in(environment.cluster_id, environment.namespace)
     history = [
         (step, kind, partial(request, services.filter(name=name).first(), user))
         for step, kind, name, request in (
@@ -81,18 +88,26 @@ def furnish(run: Run) -> None:
     with run.step("model"):
         if model := services.filter(name=MODEL).first():
             _wait_for_version(model)
-    if "ready_seconds" in run.checkpoint:
-        practice.configure(cluster.practice_id, {"ready_seconds": run.checkpoint["ready_seconds"]})
     services.filter(managed_by__name=SET).update(managed_by=None)  # nobody has its file, so people change it by hand
-    run.result = {"project": environment.project.name}
 
 
-def _hurry(run: Run, cluster: Cluster) -> None:
-    """Let pods start faster for now, since ten services wait for each other. The checkpoint has the usual time."""
+@contextmanager
+def _quick_pods(run: Run, cluster: Cluster) -> Iterator[None]:
+    """Let pods start faster until the operation ends, since ten services wait for each other."""
     if "ready_seconds" not in run.checkpoint:
         with suppress(PracticeUnavailable):  # the next step reports that
             run.save_checkpoint(ready_seconds=practice.read(cluster.practice_id)["ready_seconds"])
             practice.configure(cluster.practice_id, {"ready_seconds": QUICK_SECONDS})
+    is_waiting = False
+    try:
+        yield
+    except (CheckAgain, RetryLater, WaitFor):
+        is_waiting = True
+        raise
+    finally:
+        if not is_waiting and "ready_seconds" in run.checkpoint:
+            with suppress(PracticeUnavailable):
+                practice.configure(cluster.practice_id, {"ready_seconds": run.checkpoint["ready_seconds"]})
 
 
 def _apply(environment: Environment, user: User) -> Operation | None:

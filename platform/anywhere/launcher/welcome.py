@@ -49,7 +49,7 @@ def welcome(options: Options, home: Home, context: str) -> None:
         report("Anywhere keeps running.")
         return
     report(f"✓ The context {context} is connected as the cluster {name}. Install a service from another terminal:")
-    report(f"  {_command()} install kafka events --cluster {quote(name)} --wait")
+    report(f"  {_command()} install kafka demo --cluster {quote(name)} --wait")
 
 
 def offer(found: contexts.Found, *, is_make: bool) -> str:

@@ -60,7 +60,7 @@ def next_actions(kind: str, first: Sequence[Action] = ()) -> list[dict[str, Any]
         known = ACTIONS.get(item["action"], {})
         actions[item["action"]] = {**known, **{key: value for key, value in item.items() if value}}
     for action, item in ACTIONS.items():
-        if action not in actions and (action != "rollback" or kind != "install"):
+        if action not in actions and (action != "rollback" or kind not in ("install", "rollback")):
             actions[action] = dict(item)
     return list(actions.values())
 

@@ -23,7 +23,7 @@ from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.release("commands")
 ARN = "arn:aws:eks:eu-central-1:123456789012:cluster/shop"
-CONNECTED = "install kafka events --cluster shop --wait"
+CONNECTED = "install kafka demo --cluster shop --wait"
 
 
 @pytest.fixture(scope="module")

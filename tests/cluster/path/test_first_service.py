@@ -33,11 +33,11 @@ def person(tmp_path: Path, kubectl: Kubectl) -> Newcomer:
 
 def test_three_commands_lead_to_a_record_from_kafka(person: Newcomer, kubectl: Kubectl, name: str) -> None:
     context = kubectl("config", "current-context").strip()
-    with person.up("--cluster", context, until="install kafka events", PYTHONPATH="") as portal:
+    with person.up("--cluster", context, until="install kafka demo", PYTHONPATH="") as portal:
         try:
             person.run("install", "kafka", name, "--wait")
             assert person.run("console", name, stdin=WRITE_AND_READ).splitlines()[-1] == "hello"
         finally:
             person.run("uninstall", name, "--delete-data", "--confirm", name, "--wait")
-            cluster = portal.output.partition("install kafka events --cluster ")[2].split()[0]
+            cluster = portal.output.partition("install kafka demo --cluster ")[2].split()[0]
             person.run("clusters", "remove", cluster, "--forget")

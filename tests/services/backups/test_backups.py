@@ -57,7 +57,7 @@ def test_the_list_follows_the_storage_and_the_recovery_key_opens_the_repository(
 
 def test_a_late_or_failed_backup_alerts_without_its_secrets(world, service):
     assert problems() == []
-    assert "late" in problems(timedelta(hours=31))[0]
+    assert "is overdue" in problems(timedelta(hours=31))[0]
     world.cell.output, world.cell.exit_code = ["denied for s3-secret-1"], 1
     assert run(world, service).error["code"] == "backup.failed"
     assert "denied" in problems()[0] and "s3-secret-1" not in problems()[0]

@@ -243,9 +243,8 @@ def test_every_host_is_allowed_only_behind_an_ingress(kind, env, offered, warnin
 def test_what_is_left_out_is_said():
     source = {"main.py": "", "Procfile": "worker: work\nweb serve", "render.yaml": "a: [", "requirements.txt": "rq"}
     notes = " ".join(summary.notes(plan(source), DEFAULTS))
-    assert all(
-        words in notes for words in ("Line 2 of Procfile", "render.yaml is not valid", "--worker worker", "--bind")
-    )
+    expected = ("Line 2 of Procfile", "render.yaml is not valid", "--worker worker", "is bound to none")
+    assert [words for words in expected if words not in notes] == []
     given = {"workers": [{"name": "worker"}], "bindings": {"cache": "c"}}
     assert len(summary.notes(plan(source), DEFAULTS | given)) == 2
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from typing import Annotated
 from urllib.parse import quote
@@ -19,6 +20,7 @@ ManagedName = Annotated[str, typer.Argument(help="The service as CUSTOMER/NAME, 
 Reason = Annotated[str, typer.Option(help="The reason, which the customer sees.")]
 Previous = Annotated[bool, typer.Option("--previous", help="Logs of each container's previous run.")]
 EVENTS_SHOWN = 15
+SAMPLE_PROVIDER = re.compile(r"sample-[0-9a-f]{8}")  # the default only where there is no other
 
 
 def provider_address(client: Client, provider: str) -> str:
@@ -26,6 +28,7 @@ def provider_address(client: Client, provider: str) -> str:
     if not provider:
         own = client.pages("providers/")
         chosen = [row["slug"] for row in own if client.config.organization in ("", row["organization"])]
+        chosen = [slug for slug in chosen if not SAMPLE_PROVIDER.fullmatch(slug)] or chosen
         if len(chosen) != 1:
             raise errors.own_provider_needed([row["slug"] for row in own])
         provider = chosen[0]

@@ -4,6 +4,8 @@ test.each([
   ['service.install', { summary: 'Install Valkey 1.0.0', cluster: 'eu' }, 'Started installing X (Valkey 1.0.0) on eu'],
   ['service.uninstall', { summary: 'Uninstall' }, 'Started uninstalling X'],
   ['stack.uninstall', { summary: 'Uninstall and delete the data' }, 'Started uninstalling X and deleting its data'],
+  ['service.uninstall', { summary: 'Delete the retained data' }, 'Started deleting the data of X'],
+  ['service.uninstall', { summary: 'Delete the data that was kept' }, 'Started deleting the data of X'],
   ['service.uninstall', { summary: 'Remove the entry only' }, 'Started removing the entry of X'],
   ['service.rollback', { summary: 'Roll back to revision 2' }, 'Started rolling back X to revision 2'],
   [

@@ -63,7 +63,7 @@ const install = (d: Detail) =>
 const change = (d: Detail) => `Started changing ${it}${part(': ', asked(d))}`
 const uninstall = (d: Detail) => {
   if (String(d.summary).startsWith('Remove the entry')) return `Started removing the entry of ${it}`
-  if (String(d.summary).startsWith('Delete the data')) return `Started deleting the data of ${it}`
+  if (/^Delete the (retained )?data/.test(String(d.summary))) return `Started deleting the data of ${it}`
   if (asked(d).includes('14 days')) return `Started uninstalling ${it}; its data is deleted after 14 days`
   return `Started uninstalling ${it}${asked(d).includes('delete the data') ? ' and deleting its data' : ''}`
 }
