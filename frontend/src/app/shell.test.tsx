@@ -257,7 +257,7 @@ test('the palette finds every action of the open service, and people', async () 
     expect.stringMatching(/^Metrics of orders/),
     expect.stringMatching(/^Console of orders/),
     expect.stringMatching(/^Export orders/),
-    expect.stringMatching(/^Share orders/),
+    expect.stringMatching(/^Expose orders on a domain/),
     expect.stringMatching(/^Open JupyterLab/),
     expect.stringMatching(/^Restart orders/),
   ])
