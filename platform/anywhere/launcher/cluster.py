@@ -17,7 +17,7 @@ from anywhere.cli.clusters.joining import run_script
 from anywhere.cli.lib import output
 from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.errors import CliError
-from anywhere.launcher.contexts import Context, name_for
+from anywhere.launcher.contexts import KubeContext, name_for
 from anywhere.launcher.paths import Home
 from anywhere.launcher.preparation import STATE
 from anywhere.lib.installation import ROOT
@@ -25,7 +25,7 @@ from anywhere.lib.installation import ROOT
 CONNECT_SECONDS, OPERATION_SECONDS = 10, 600
 
 
-def connect(client: Client, context: Context, home: Home) -> str:
+def connect(client: Client, context: KubeContext, home: Home) -> str:
     """Connect the cluster unless its connection works, and return its name; raise CliError with the cause."""
     key, known = _key(context), home.read_json(STATE).get("clusters", {})
     clusters = list(client.pages(f"{client.org}clusters/"))
@@ -42,16 +42,16 @@ def connect(client: Client, context: Context, home: Home) -> str:
     return str(client.get(f"clusters/{joined}/")["name"])
 
 
-def was_connected(context: Context, home: Home) -> bool:
+def was_connected(context: KubeContext, home: Home) -> bool:
     """Return whether an earlier start has connected the context."""
     return _key(context) in home.read_json(STATE).get("clusters", {})
 
 
-def _key(context: Context) -> str:
+def _key(context: KubeContext) -> str:
     return f"{context.name} {context.server}"
 
 
-def check_reachable(context: Context) -> None:
+def check_reachable(context: KubeContext) -> None:
     """Raise CliError when nothing accepts connections at the API server's address: kubectl would retry for minutes."""
     if context.cluster.get("proxy-url") or os.environ.get("HTTPS_PROXY") or os.environ.get("https_proxy"):
         return
@@ -71,7 +71,7 @@ def _works(client: Client, cluster: dict[str, Any]) -> bool:
     return bool(output.watch(client, operation, OPERATION_SECONDS)["state"] == "succeeded")
 
 
-def _join(client: Client, context: Context, home: Home, name: str) -> str:
+def _join(client: Client, context: KubeContext, home: Home, name: str) -> str:
     """Run the script for the context, and return the id of the cluster."""
     path = _path_with_programs(context, home, name)
     invitation = client.post(f"{client.org}clusters/join/", {"name": name})
@@ -94,7 +94,7 @@ def _join(client: Client, context: Context, home: Home, name: str) -> str:
     return str(operation["subject"]["id"])
 
 
-def _path_with_programs(context: Context, home: Home, name: str) -> str:
+def _path_with_programs(context: KubeContext, home: Home, name: str) -> str:
     """Return a PATH with the programs of the script; the kubectl that came with Helm is the last choice."""
     path = os.pathsep.join([os.environ.get("PATH", os.defpath), str(home.bin), str(ROOT / ".anywhere" / "bin")])
     if missing := [program for program in ("kubectl", "curl") if not shutil.which(program, path=path)]:
@@ -107,7 +107,7 @@ def _path_with_programs(context: Context, home: Home, name: str) -> str:
     return path
 
 
-def _selection(context: Context) -> dict[str, Any]:
+def _selection(context: KubeContext) -> dict[str, Any]:
     """Return a kubeconfig that selects the context when it is merged first, so that the user's files stay unchanged."""
     selection: dict[str, Any] = {"apiVersion": "v1", "kind": "Config", "current-context": context.name}
     authority = context.cluster.get("certificate-authority-data")
@@ -117,6 +117,6 @@ def _selection(context: Context) -> dict[str, Any]:
     return selection
 
 
-def _server(context: Context) -> str:
+def _server(context: KubeContext) -> str:
     """Return the API server's URL. k3d writes 0.0.0.0 for this machine, which the portal refuses."""
     return context.server.replace("://0.0.0.0:", "://127.0.0.1:")

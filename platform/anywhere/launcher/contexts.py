@@ -22,7 +22,7 @@ Entries = dict[str, dict[str, Any]]
 
 
 @dataclass(frozen=True)
-class Context:
+class KubeContext:
     """A context, and the files that kubectl has to merge for it."""
 
     name: str
@@ -40,10 +40,10 @@ class Context:
 class Found:
     """The contexts by name, current ones first, and a sentence for each file that cannot be used."""
 
-    contexts: dict[str, Context] = field(default_factory=dict)
+    contexts: dict[str, KubeContext] = field(default_factory=dict)
     problems: list[str] = field(default_factory=list)
 
-    def choose(self, name: str) -> Context:
+    def choose(self, name: str) -> KubeContext:
         """Return a context; raise CannotStart when there is none of this name, or it cannot work."""
         context = self.contexts.get(name)
         if context is None:
@@ -113,13 +113,15 @@ def _is_wrapped(text: str) -> bool:
     return isinstance(inner, dict) and "clusters" in inner
 
 
-def _merge(documents: Mapping[Path, Mapping[str, Any]]) -> list[Context]:
+def _merge(documents: Mapping[Path, Mapping[str, Any]]) -> list[KubeContext]:
     """Return the contexts of files that are merged as kubectl does it: the first entry of a name wins."""
     listed = list(documents.values())
     clusters, contexts = _entries(listed, "cluster"), _entries(listed, "context")
     current = next(filter(None, (document.get("current-context") for document in listed)), None)
     return [
-        Context(name, tuple(documents), cluster := str(contexts[name].get("cluster", "")), clusters.get(cluster, {}))
+        KubeContext(
+            name, tuple(documents), cluster := str(contexts[name].get("cluster", "")), clusters.get(cluster, {})
+        )
         for name in sorted(contexts, key=lambda name: name != current)
     ]
 

@@ -19,14 +19,14 @@ OWN_FILE = "cli.json"  # in the home, where the usual file belongs to another po
 
 
 @dataclass(frozen=True)
-class SignIn:
+class CliSignIn:
     """A working sign-in, and the file that has it."""
 
     client: Client
     file: Path
 
 
-def saved(options: Options, home: Home) -> SignIn | None:
+def saved(options: Options, home: Home) -> CliSignIn | None:
     """Return a saved sign-in that this portal accepts."""
     for file in (config.path(), home.path / OWN_FILE):
         stored = _read(file)
@@ -38,11 +38,11 @@ def saved(options: Options, home: Home) -> SignIn | None:
                 if error.exit_code != REFUSED:
                     raise
             else:
-                return SignIn(client, file)
+                return CliSignIn(client, file)
     return None
 
 
-def with_password(options: Options, home: Home) -> SignIn:
+def with_password(options: Options, home: Home) -> CliSignIn:
     """Sign in with the first administrator's initial password and save the token; raise CliError when that fails."""
     password = options.admin_password
     if password is None and home.admin_password.exists():
@@ -57,8 +57,8 @@ def with_password(options: Options, home: Home) -> SignIn:
     former = _read(config.path())
     if not former.token or _is_ours(former.server, options):
         with suppress(OSError):
-            return SignIn(client, config.save(fresh))
-    return SignIn(client, config.write(home.path / OWN_FILE, asdict(fresh)))
+            return CliSignIn(client, config.save(fresh))
+    return CliSignIn(client, config.write(home.path / OWN_FILE, asdict(fresh)))
 
 
 def _read(file: Path) -> config.Config:

@@ -66,7 +66,7 @@ def offer(found: contexts.Found, *, is_make: bool) -> str:
     return "\n".join(lines)
 
 
-def _sign_in(options: Options, home: Home, *, is_needed: bool) -> sign_in.SignIn | None:
+def _sign_in(options: Options, home: Home, *, is_needed: bool) -> sign_in.CliSignIn | None:
     """Return the command line's sign-in, and say how to use it.
 
     Unless a sign-in is needed, the password is tried once for a home: it may have been changed, and a logout must last.
@@ -91,7 +91,7 @@ def _sign_in(options: Options, home: Home, *, is_needed: bool) -> sign_in.SignIn
     return signed_in
 
 
-def _has_real_cluster(signed_in: sign_in.SignIn) -> bool:
+def _has_real_cluster(signed_in: sign_in.CliSignIn) -> bool:
     try:
         clusters = signed_in.client.pages(f"{signed_in.client.org}clusters/")
         return any(not one["is_practice"] and one["state"] == "registered" for one in clusters)

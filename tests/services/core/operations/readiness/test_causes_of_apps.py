@@ -51,7 +51,7 @@ def waiting(world: World) -> Operation:
     ("listeners", "words"),
     [
         ([], ""), ([(ANY, 40000)], ""), ([(ANY, 3000), ("0" * 32, 8080)], ""),
-        ([(LOCAL, 2000), (ANY, 3000)], "(--port 3000)."),
+        ([(LOCAL, 2000), (ANY, 3000)], "--port 3000."),
         ([(LOCAL_6, 8080), (ANY, 3000)], "localhost:8080"), ([(LOCAL, 5000)], "localhost:5000"),
     ],
 )  # fmt: skip
