@@ -71,7 +71,8 @@ def test_an_app_shows_its_url_commit_and_database_and_a_change_is_rolled_back(si
     expect(tabs(page)).to_have_text(["Overview", "Deployments", "Variables", *COMMON])
     card = page.get_by_role("region", name="App", exact=True)
     [build] = place.api.call("GET", f"{service}deployments/")["results"]
-    for name in ("http://shop.apps.test", build["commit"][:7], "orders"):
+    expect(card).to_contain_text(re.compile(r"http://shop\.apps\.test/\s*simulated"))
+    for name in (build["commit"][:7], "orders"):
         expect(card.get_by_role("link", name=name)).to_be_visible()
     assert_accessible(seat)
 

@@ -45,7 +45,7 @@ def test_a_database_and_a_stack_move(api, portal, sit, tmp_path):
     ]
     aw.wait_for(lambda: all(aw.health(one["name"])["verdict"] == "healthy" for one in members))
     command = ("services", "move", members[0]["name"], "--cluster", "west")
-    assert "Expected interruption" in aw.run(*command, code=4)
+    assert "Expected downtime" in aw.run(*command, code=4)
     aw.run(*command, "--yes", "--wait", seconds=300)
     stack = aw.json("stacks", "show", "lab")
     assert (stack["cluster"]["name"], len(stack["members"])) == ("west", len(members))

@@ -64,7 +64,8 @@ def _creates_it_from_the_offer(seat: Seat) -> None:
     press(page, "Create project shop")
     graph = page.get_by_role("region", name="Services and their bindings")
     app, database = graph.get_by_role("listitem").first, graph.get_by_role("listitem").last
-    expect(app.get_by_role("link", name="shop.apps.test")).to_have_attribute("href", "http://shop.apps.test")
+    expect(app).to_contain_text("http://shop.apps.test")
+    expect(app.get_by_role("link", name="shop.apps.test")).to_have_count(0)  # nothing answers there
     expect(app).to_contain_text("Uses orders")
     expect(database).to_contain_text("in another namespace")
     expect(graph.locator(".drawing > svg path")).to_have_count(1)

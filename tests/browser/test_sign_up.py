@@ -72,7 +72,7 @@ def test_a_visitor_gets_from_a_package_to_its_install_form(
         press(page, "Invite", Email="bob@example.org")
         press(page, "Done")
         page.get_by_label("Who can sign up").select_option("domains")
-        press(page, "Save", Mail_domains="example.org")
+        press(page, "Save", Email_domains="example.org")
         page.get_by_text("The sign-up settings were saved.").wait_for()
         problems += layout_problems(administrator, tmp_path / "settings")
         press(administrator.open("/admin/people?q=ada"), "Actions for ada@example.org")
