@@ -458,6 +458,7 @@ class ProviderOut(Out):
     slug = serializers.CharField()
     name = serializers.CharField()
     organization = serializers.CharField(source="organization.slug")
+    is_sample = serializers.BooleanField(help_text="It was created with the sample project, and is removed with it.")
 
 
 class ProviderIn(In):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import Any
+from uuid import UUID
 
 from django.contrib.postgres.indexes import GinIndex
 from django.contrib.postgres.search import SearchVectorField
@@ -32,6 +33,16 @@ class Provider(Row):
 
     def __str__(self) -> str:
         return self.slug
+
+    @staticmethod
+    def sample_slug(organization_id: UUID) -> str:
+        """Return the slug of the provider of an organization's sample. Slugs are unique among all organizations."""
+        return f"sample-{organization_id.hex[-8:]}"
+
+    @property
+    def is_sample(self) -> bool:
+        """Return whether it belongs to the sample project."""
+        return self.slug == self.sample_slug(self.organization_id)
 
 
 class PackageKind(models.TextChoices):

@@ -15642,7 +15642,7 @@ paths:
   /api/v1/services/{id}/move/plan/:
     post:
       operationId: services_plan_move
-      description: Return which services would move, how, and the expected interruption.
+      description: Return which services would move, how, and the expected downtime.
         Nothing is changed.
       parameters:
       - in: path
@@ -30507,8 +30507,13 @@ components:
           type: string
         organization:
           type: string
+        is_sample:
+          type: boolean
+          description: It was created with the sample project, and is removed with
+            it.
       required:
       - id
+      - is_sample
       - name
       - organization
       - slug

@@ -52,16 +52,17 @@ STEPS = (
 def furnish(run: Run) -> None:
     """Make the cluster, apply the set in a project, give it some history, and let the model's first version arrive."""
     organization, user, run.left_behind = run.operation.organization, run.operation.requested_by, KEPT
-    children.stop_if_requested(run)
-    if user is None:
-        raise Cancelled
-    children.delegate_in_turn(run, "cluster", partial(actions.request_cluster, organization, user), kind="register")
-    cluster = selectors.cluster_of(organization)
-    if cluster is None:
-        raise children.as_failure(cluster_was_removed("The sample's cluster"))
-    with children.unless_stopped(run):
-        environment = actions.environment_on(cluster, user)
-    with _quick_pods(run, cluster):
+    with _usual_pod_starts_at_the_end(run):
+        children.stop_if_requested(run)
+        if user is None:
+            raise Cancelled
+        children.delegate_in_turn(run, "cluster", partial(actions.request_cluster, organization, user), kind="register")
+        cluster = selectors.cluster_of(organization)
+        if cluster is None:
+            raise children.as_failure(cluster_was_removed("The sample's cluster"))
+        with children.unless_stopped(run):
+            environment = actions.environment_on(cluster, user)
+        _speed_up_pod_starts(run, cluster)
         _fill(run, environment, user)
     run.result = {"project": environment.project.name}
 
@@ -91,13 +92,17 @@ def _fill(run: Run, environment: Environment, user: User) -> None:
     services.filter(managed_by__name=SET).update(managed_by=None)  # nobody has its file, so people change it by hand
 
 
-@contextmanager
-def _quick_pods(run: Run, cluster: Cluster) -> Iterator[None]:
-    """Let pods start faster until the operation ends, since ten services wait for each other."""
+def _speed_up_pod_starts(run: Run, cluster: Cluster) -> None:
+    """Let pods start faster, since ten services wait for each other."""
     if "ready_seconds" not in run.checkpoint:
         with suppress(PracticeUnavailable):  # the next step reports that
             run.save_checkpoint(ready_seconds=practice.read(cluster.practice_id)["ready_seconds"])
             practice.configure(cluster.practice_id, {"ready_seconds": QUICK_SECONDS})
+
+
+@contextmanager
+def _usual_pod_starts_at_the_end(run: Run) -> Iterator[None]:
+    """Undo `_speed_up_pod_starts` when the operation succeeds, fails or is cancelled."""
     is_waiting = False
     try:
         yield
@@ -105,7 +110,8 @@ def _quick_pods(run: Run, cluster: Cluster) -> Iterator[None]:
         is_waiting = True
         raise
     finally:
-        if not is_waiting and "ready_seconds" in run.checkpoint:
+        has_to_undo = not is_waiting and "ready_seconds" in run.checkpoint
+        if has_to_undo and (cluster := selectors.cluster_of(run.operation.organization)):
             with suppress(PracticeUnavailable):
                 practice.configure(cluster.practice_id, {"ready_seconds": run.checkpoint["ready_seconds"]})
 

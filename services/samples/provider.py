@@ -16,6 +16,7 @@ from anywhere.clusters.models import ClusterState
 from anywhere.operations.models import Operation
 from catalog import access as catalog
 from catalog.charts import cache
+from catalog.models import Provider
 from catalog.publishing import actions as publishing
 from services.core.actions import grants
 from services.core.models import ManagementOffer, Service
@@ -35,7 +36,7 @@ def request_package(organization: Organization, user: User) -> Operation | None:
     if selectors.package_of(organization) or not access.may(user, organization, "own"):
         return None
     provider = selectors.provider_of(organization) or publishing.create_provider(
-        organization, user, selectors.provider_slug(organization), NAME
+        organization, user, Provider.sample_slug(organization.pk), NAME
     )
     bundled = catalog.get_chart(user, organization, f"anywhere/{selectors.PACKAGE}")
     archive = cache.fetch(bundled.digest).read_bytes()

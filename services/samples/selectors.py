@@ -29,14 +29,9 @@ def project_of(organization: Organization) -> Project | None:
     return organization.projects.filter(is_sample=True).first()
 
 
-def provider_slug(organization: Organization) -> str:
-    """Return the slug of the sample's provider. Slugs are unique among all organizations."""
-    return f"sample-{organization.pk.hex[-8:]}"
-
-
 def provider_of(organization: Organization) -> Provider | None:
     """Return the sample's provider."""
-    return organization.providers.filter(slug=provider_slug(organization)).first()
+    return organization.providers.filter(slug=Provider.sample_slug(organization.pk)).first()
 
 
 def package_of(organization: Organization) -> Package | None:
@@ -56,7 +51,7 @@ def overview(organization: Organization) -> dict[str, Any]:
     cluster, project, last = cluster_of(organization), project_of(organization), operations_of(organization).first()
     is_open = last and (last.state in ACTIVE or ((cluster or project) and last.state != State.SUCCEEDED))
     waiting = ModelVersion.objects.filter(service__cluster=cluster, service__state="present", stage=ModelStage.WAITING)
-    own = grants.active().filter(service__cluster=cluster, provider__slug=provider_slug(organization))
+    own = grants.active().filter(service__cluster=cluster, provider__slug=Provider.sample_slug(organization.pk))
     return {
         "project": project and project.name,
         "cluster_id": cluster and cluster.pk,

@@ -4942,7 +4942,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Return which services would move, how, and the expected interruption. Nothing is changed. */
+        /** @description Return which services would move, how, and the expected downtime. Nothing is changed. */
         post: operations["services_plan_move"];
         delete?: never;
         options?: never;
@@ -10616,6 +10616,8 @@ export interface components {
             slug: string;
             name: string;
             organization: string;
+            /** @description It was created with the sample project, and is removed with it. */
+            is_sample: boolean;
         };
         /** @description What a provider has requested, and how it went. Only the customer can open `operation`. */
         ProviderAction: {

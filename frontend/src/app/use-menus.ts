@@ -19,8 +19,8 @@ export function useSwitcherItems(): MenuItem[] {
   const org = useOrg()
   const isOwner = useRole() === 'owner'
   const providers = useQuery(providersQuery).data
-  const isBuiltIn = (slug: string) => slug === PORTAL || /^sample-[0-9a-f]{8}$/.test(slug)
-  const mayPublish = isOwner && providers?.every((each) => each.organization !== org || isBuiltIn(each.slug))
+  const mayPublish =
+    isOwner && providers?.every((each) => each.organization !== org || each.slug === PORTAL || each.is_sample)
   const ofKind = (kind: keyof typeof groups): MenuItem[] =>
     all
       .filter((context) => context.kind === kind)

@@ -24,7 +24,7 @@ class PlanMove(ApiView):
 
     @extend_schema(operation_id="services_plan_move", request=PlanMoveIn, responses=MovePlanOut)
     def post(self, request: ApiRequest, id: UUID) -> Response:
-        """Return which services would move, how, and the expected interruption. Nothing is changed."""
+        """Return which services would move, how, and the expected downtime. Nothing is changed."""
         service = get_service_across_clusters(request.user, id, to="change")
         cluster = get_cluster_by_name(service.organization, self.read(PlanMoveIn)["cluster"])
         return self.show(MovePlanOut, selectors.plan(service, cluster))

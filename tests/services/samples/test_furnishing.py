@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
 from anywhere.accounts.models import Role
+from anywhere.cli.catalog.customer_services import provider_address
+from anywhere.cli.lib.config import Config
+from anywhere.clusters import practice
 from anywhere.clusters.models import Cluster
+from anywhere.operations.errors import CheckAgain
 from anywhere.operations.models import Operation
 from anywhere.operations.run import Run
-from catalog.models import Package
+from catalog.models import Package, Provider
 from services.backups import selectors as backups
 from services.backups.errors import NoStorage
 from services.projects.models import Project
@@ -39,7 +44,7 @@ class Newcomer:
         return cluster, project
 
     def published(self) -> Package:
-        own = factories.provider(self.organization, selectors.provider_slug(self.organization))
+        own = factories.provider(self.organization, Provider.sample_slug(self.organization.pk))
         return factories.package(selectors.PACKAGE, own, listing="organization")
 
     def remove(self) -> None:
@@ -76,6 +81,34 @@ def test_a_second_click_and_a_killed_worker_make_no_second_cluster_or_project(ne
     work(newcomer.ask())
     assert Cluster.objects.count() == 1
     assert dict(Project.objects.values_list("name", "is_sample")) == {"sample": False, "sample-2": True}
+
+
+def test_pods_start_as_usual_again_after_a_cancellation(newcomer, monkeypatch):
+    def wait(*_):
+        raise CheckAgain(1)
+
+    simulator = {"ready_seconds": 3}
+    monkeypatch.setattr(practice, "read", lambda _: dict(simulator))
+    monkeypatch.setattr(practice, "configure", lambda _, wanted: simulator.update(wanted))
+    monkeypatch.setattr(provider, "request_package", wait)
+    newcomer.furnished()
+    operation = newcomer.ask()
+    work(operation)
+    assert simulator["ready_seconds"] < 1
+    assert newcomer.client.post(f"/api/v1/operations/{operation.pk}/cancel/").status_code < 300
+    due(operation)
+    assert (work(operation), simulator) == ("cancelled", {"ready_seconds": 3})
+
+
+def test_the_command_line_chooses_its_provider_only_when_there_is_no_other(newcomer):
+    def pages(path):
+        return newcomer.client.get(f"/api/v1/{path}").json()["results"]
+
+    client = SimpleNamespace(config=Config(), pages=pages)
+    own = newcomer.published().provider
+    assert provider_address(client, "") == f"providers/{own.slug}/"
+    factories.provider(newcomer.organization, "sample-0123abcd")
+    assert provider_address(client, "") == "providers/sample-0123abcd/"
 
 
 def test_a_removal_before_anything_is_made_stops_the_furnishing(newcomer):

@@ -24,8 +24,10 @@ test('an owner creates the provider of the organization and is taken to its pack
   expect(sent[0]?.body).toEqual({ organization: 'tern', name: 'Acme Labs', slug: 'acme-labs' })
 })
 
-test('the owner of the bundled packages is offered to publish under their own name', async () => {
-  answer('get', 'providers/', listOf([{ id: 'p0', slug: 'anywhere', name: 'Anywhere', organization: 'tern' }]))
+test('the owner of the bundled packages and of a sample is offered to publish under their own name', async () => {
+  const bundled = { id: 'p0', slug: 'anywhere', name: 'Anywhere', organization: 'tern', is_sample: false }
+  const sample = { id: 'p1', slug: 'sample-0123abcd', name: 'Sample provider', organization: 'tern', is_sample: true }
+  answer('get', 'providers/', listOf([bundled, sample]))
   const { user } = renderAt('/o/tern')
   await user.click(await screen.findByRole('button', { name: /^Switch context/ }))
   expect(await screen.findByRole('menuitem', { name: 'Publish packages' })).toBeInTheDocument()

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from typing import Annotated
 from urllib.parse import quote
@@ -20,18 +19,17 @@ ManagedName = Annotated[str, typer.Argument(help="The service as CUSTOMER/NAME, 
 Reason = Annotated[str, typer.Option(help="The reason, which the customer sees.")]
 Previous = Annotated[bool, typer.Option("--previous", help="Logs of each container's previous run.")]
 EVENTS_SHOWN = 15
-SAMPLE_PROVIDER = re.compile(r"sample-[0-9a-f]{8}")  # the default only where there is no other
 
 
 def provider_address(client: Client, provider: str) -> str:
-    """Return the API path of the named provider, or of the only one in the chosen organization."""
+    """Return the API path of the named provider, or of the organization's only one apart from the sample's."""
     if not provider:
         own = client.pages("providers/")
-        chosen = [row["slug"] for row in own if client.config.organization in ("", row["organization"])]
-        chosen = [slug for slug in chosen if not SAMPLE_PROVIDER.fullmatch(slug)] or chosen
+        chosen = [row for row in own if client.config.organization in ("", row["organization"])]
+        chosen = [row for row in chosen if not row.get("is_sample")] or chosen
         if len(chosen) != 1:
             raise errors.own_provider_needed([row["slug"] for row in own])
-        provider = chosen[0]
+        provider = chosen[0]["slug"]
     return f"providers/{quote(provider, safe='')}/"
 
 

@@ -50,7 +50,7 @@ function Plan({ plan, source }: { plan: MovePlan; source: string }): ReactElemen
       </dl>
       <p className="note v-degraded gap-top">
         <b>
-          Expected interruption: about {duration(plan.interruption_seconds)}
+          Expected downtime: about {duration(plan.interruption_seconds)}
           {plan.services.some((one) => one.moved_by === 'volumes' && !one.is_measured) && ' if the volumes are full'}
         </b>
       </p>
