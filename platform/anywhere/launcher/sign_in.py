@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import os
 import socket
 from contextlib import suppress
@@ -29,7 +28,7 @@ class CliSignIn:
 def saved(options: Options, home: Home) -> CliSignIn | None:
     """Return a saved sign-in that this portal accepts."""
     for file in (config.path(), home.path / OWN_FILE):
-        stored = _read(file)
+        stored = config.read(file)
         if stored.token and _is_ours(stored.server, options):
             client = Client(config.Config(options.address, stored.token, stored.organization))
             try:
@@ -54,20 +53,11 @@ def with_password(options: Options, home: Home) -> CliSignIn:
     fresh.token = Client(fresh).post("auth/tokens/", body)["token"]
     client = Client(fresh)
     fresh.organization = next((one["slug"] for one in client.get("account/")["organizations"]), "")
-    former = _read(config.path())
+    former = config.read(config.path())
     if not former.token or _is_ours(former.server, options):
         with suppress(OSError):
             return CliSignIn(client, config.save(fresh))
     return CliSignIn(client, config.write(home.path / OWN_FILE, asdict(fresh)))
-
-
-def _read(file: Path) -> config.Config:
-    """Return what a file has, whatever the variables of the command line say."""
-    try:
-        stored = json.loads(file.read_text(encoding="utf-8"))
-        return config.Config(*(str(stored.get(key, "")) for key in ("server", "token", "organization")))
-    except (OSError, ValueError, AttributeError):
-        return config.Config()
 
 
 def _is_ours(server: str, options: Options) -> bool:

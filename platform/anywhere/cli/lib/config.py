@@ -25,14 +25,18 @@ def path() -> Path:
     return Path(base) / "anywhere" / "config.json"
 
 
+def read(file: Path) -> Config:
+    """Return what a file has; nothing if it is missing or damaged."""
+    try:
+        stored = json.loads(file.read_text(encoding="utf-8"))
+        return Config(**{k: str(v) for k, v in stored.items() if k in asdict(Config())})
+    except (OSError, ValueError, AttributeError):
+        return Config()
+
+
 def load() -> Config:
     """Return the configuration."""
-    config = Config()
-    try:
-        stored = json.loads(path().read_text(encoding="utf-8"))
-        config = Config(**{k: str(v) for k, v in stored.items() if k in asdict(config)})
-    except (OSError, ValueError):
-        pass
+    config = read(path())
     config.server = os.environ.get("ANYWHERE_SERVER", config.server)
     config.token = os.environ.get("ANYWHERE_TOKEN", config.token)
     config.organization = os.environ.get("ANYWHERE_ORGANIZATION", config.organization)
