@@ -151,7 +151,9 @@ def test_after_a_failed_change_the_header_says_what_runs_and_offers_a_rollback(
     note.get_by_role("link", name="View details").click()
     expect(page.locator(".ways > li .btn")).to_contain_text(["Retry", "Roll back", "Change values", "without hooks"])
     expect(page.locator(".cause, .steps").get_by_text(failed["error"]["title"])).to_have_count(1)
-    page.go_back()
+    seat.open(f"/o/{org}/services/{service}/activity")
+    expect(page.get_by_role("row").filter(has_text="Current").get_by_role("button")).to_have_text("Roll back to this")
+    seat.open(f"/o/{org}/services/{service}")
 
     api.behave(cluster, fail=None)
     note.get_by_role("button", name="Roll back").click()

@@ -550,7 +550,8 @@ class ServiceHistory(ApiView):
         """Return the revisions, newest first."""
         service = access.get_service(request.user, id)
         rows = Revision.objects.filter(service=service).select_related("version", "requested_by", "operation")
-        return self.page(rows.defer("secrets_blob", "operation__input_blob"), RevisionOut)
+        rows = rows.defer("secrets_blob", "operation__input_blob")
+        return self.page(rows, RevisionOut, has_unapplied_change=effective_values.has_unapplied_change(service))
 
 
 class ServiceObjects(ApiView):

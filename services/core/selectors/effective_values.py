@@ -90,6 +90,15 @@ def _was_not_reached(service: Service) -> bool:
     return is_behind and Stack.objects.filter(services=service, operation__state__in=FINAL).exists()
 
 
+def has_unapplied_change(service: Service) -> bool:
+    """Return whether a change was requested and has not succeeded, so that the current revision undoes it.
+
+    A rollback does not count: to repeat one must not undo it.
+    """
+    rows = Operation.objects.filter(subject_type="service", subject_id=service.pk, kind__in=("change", "scale"))
+    return rows.filter(generation__gt=service.applied_generation).exists()
+
+
 def last_working_values(service: Service) -> dict[str, Any]:
     """Return the merged values of the last revision whose operation completed, {} if there is none."""
     last = service.revisions.exclude(status="failed").select_related("version").order_by("-number").first()

@@ -658,7 +658,7 @@ test('a revision rolls back after showing the plan', async () => {
     'get',
     'services/s1/history/',
     listOf([
-      { ...revision, revision: 3, status: 'current' },
+      { ...revision, revision: 3, status: 'current', can_roll_back: false },
       { ...revision, revision: 2, status: 'superseded', summary: 'Retention 7 days' },
       { ...revision, revision: 1, status: 'superseded', can_roll_back: false },
     ]),

@@ -216,15 +216,7 @@ def rollback(
 
 def _before_last_change(client: Client, service: dict[str, Any]) -> int:
     """Return the revision from before the last change: the current one, if that change has left no revision."""
-    revisions = client.pages(f"services/{service['id']}/history/")
-    operations = client.get(f"{client.org}operations/", service=service["id"], limit=50)["results"]
-    if revisions and revisions[0]["status"] == "current":
-        for operation in (one for one in operations if one["kind"] in output.APPLYING):
-            if operation["state"] == "succeeded" or operation["id"] == revisions[0]["operation_id"]:
-                break
-            if operation["kind"] in ("change", "scale"):  # not a rollback: to repeat that must not undo it
-                return int(revisions[0]["revision"])
-    older = [one for one in revisions if one["can_roll_back"]]
+    older = [one for one in client.pages(f"services/{service['id']}/history/") if one["can_roll_back"]]
     if not older:
         raise errors.no_earlier_revision(service["name"])
     return int(older[0]["revision"])

@@ -240,5 +240,6 @@ class RevisionOut(Out):
         return [one["path"] for one in changes or () if one["path"]]
 
     def get_can_roll_back(self, revision: Any) -> bool:
-        """Return whether the revision is a valid rollback target."""
-        return bool(revision.status == "superseded")
+        """Return whether the revision is a valid rollback target; the current one is, after an unapplied change."""
+        is_current = revision.status == "current"
+        return bool(self.context["has_unapplied_change"] if is_current else revision.status == "superseded")

@@ -67,7 +67,7 @@ function Row({
         )}
       </td>
       <td className="right">
-        {revision.status !== 'current' && revision.can_roll_back && (
+        {revision.can_roll_back && (
           <Button small disabled={!mayChange} onClick={onRollBack}>
             Roll back to this
           </Button>

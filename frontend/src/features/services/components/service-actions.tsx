@@ -89,7 +89,7 @@ function ActionsMenu({ service, org }: { service: Service; org: string }): React
       onSelect: () =>
         void navigate({ to: '/o/$org/services/$id/settings/configuration', params, search: { do: 'change' } }),
     },
-    (revisions ?? []).some((one) => one.status !== 'current' && one.can_roll_back) && {
+    (revisions ?? []).some((one) => one.can_roll_back) && {
       label: 'Roll back',
       disabled: forMembers,
       icon: 'back',
