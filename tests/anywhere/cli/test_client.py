@@ -401,6 +401,27 @@ def test_monitoring_is_shown_installed_named_and_forgotten(serve, options, code,
     assert options or "anywhere clusters monitoring home --use watch/numbers:9090" in shown
 
 
+def edited(serve, *authors: str | None) -> Server:
+    """Return a server that refuses the first request, because these have changed the service."""
+    edits = [{"by": author, "changes": []} for author in authors]
+    answers = iter([(412, {"code": "service.changed_meanwhile", "generation": 9, "edits": edits}), (202, OPERATION)])
+    return serve(lambda path: next(answers))
+
+
+def test_an_action_is_sent_again_after_the_portals_own_edits(serve):
+    server = edited(serve, None, None)
+    assert client(server).post("stacks/s1/uninstall/", seen=7) == OPERATION
+    assert server.preconditions == ['"7"', '"9"']
+
+
+@pytest.mark.parametrize("authors", [(None, "bob@example.org"), ()])
+def test_an_action_is_refused_after_any_other_edit(serve, authors):
+    server = edited(serve, *authors)
+    with pytest.raises(CliError):
+        client(server).post("stacks/s1/uninstall/", seen=7)
+    assert server.preconditions == ['"7"']
+
+
 def racing(serve, after: dict[str, str]) -> Server:
     """Return a server whose document changes to `after` just before the first update, which is therefore rejected."""
     answers = iter([(200, {"name": "old"}), (412, {"code": "request.changed_meanwhile"}), (200, after), (200, {})])

@@ -11,6 +11,7 @@ DIFFERS = 6  # of `anywhere diff`
 INTERRUPTED = 130  # the shell's exit code for Ctrl-C
 FINAL = {"succeeded", "failed", "cancelled", "superseded"}  # the states in which an operation has ended
 CHANGED_MEANWHILE = "request.changed_meanwhile"
+SERVICE_CHANGED = "service.changed_meanwhile"
 
 
 class CliError(Exception):

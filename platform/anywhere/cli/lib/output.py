@@ -191,7 +191,7 @@ def problem(error: dict[str, Any], service: str = "", *, can_reapply: bool = Fal
     actions = error.get("next") or []
     for action in sorted(actions, key=_rank) if service else actions:
         text = ": ".join(filter(None, (action.get("title") or action.get("action"), action.get("detail"))))
-        err.print(Text(f"→ {text}"))
+        err.print(Text("→ Run the command again." if action.get("action") == "repeat" else f"→ {text}"))
         if action.get("action") == "force":
             err.print(Text("  Run the command again with --force.", "dim"))
         if action.get("manifest"):

@@ -11,9 +11,8 @@ from rich.text import Text
 
 from anywhere.cli.lib import output, prices
 from anywhere.cli.lib.client import Client
-from anywhere.cli.lib.errors import DONE, REFUSED, CliError, quoted
+from anywhere.cli.lib.errors import DONE, REFUSED, SERVICE_CHANGED, CliError, quoted
 
-SERVICE_CHANGED = "service.changed_meanwhile"
 ATTEMPTS = 5
 
 
