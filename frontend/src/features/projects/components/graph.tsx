@@ -2,6 +2,7 @@
 import { type ReactElement, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { SearchField } from '../../../components/search-field'
 import { count } from '../../../lib/format'
+import { arrow, type Frame } from '../rules/arrow'
 import { type Box, layOut, narrowed, type Placed } from '../rules/graph'
 import { GraphBox, type Names } from './graph-box'
 
@@ -14,17 +15,19 @@ interface Line {
   path: string
 }
 
+function frameOf({ offsetLeft: left, offsetTop: top, offsetWidth, offsetHeight }: HTMLElement): Frame {
+  return { left, top, right: left + offsetWidth, bottom: top + offsetHeight }
+}
+
 /** Arrows between the boxes as the browser has placed them. One that would point backwards is left out. */
 function measure(drawing: HTMLElement, boxes: Box[]): Line[] {
   const places = new Map([...drawing.querySelectorAll<HTMLElement>('[data-box]')].map((one) => [one.dataset.box, one]))
-  const middle = (one: HTMLElement) => one.offsetTop + one.offsetHeight / 2
+  const frames = [...places.values()].map(frameOf)
   return boxes.flatMap(({ id: from, uses }) =>
     uses.flatMap((to) => {
       const [a, b] = [places.get(from), places.get(to)]
       if (!a || !b || b.offsetLeft <= a.offsetLeft) return []
-      const [x1, y1, x2, y2] = [a.offsetLeft + a.offsetWidth, middle(a), b.offsetLeft - 2, middle(b)]
-      const bend = (x1 + x2) / 2
-      return [{ from, to, path: `M${x1} ${y1}C${bend} ${y1} ${bend} ${y2} ${x2 - 8} ${y2}h8m-6 -5l6 5l-6 5` }]
+      return [{ from, to, path: arrow(frameOf(a), frameOf(b), frames) }]
     }),
   )
 }
