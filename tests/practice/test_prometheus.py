@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import time
 from pathlib import Path
 from urllib.parse import urlencode
@@ -54,6 +55,24 @@ def test_every_panel_of_the_bundled_packages_returns_data(practice: Session) -> 
                 expression = query["expression"].replace("$namespace", "default").replace("$release", "web")
                 answered += bool(ask(practice, expression, start=end - 5, end=end, step=1))
     assert answered > 30
+
+
+def test_the_panels_show_a_healthy_service_in_their_units(practice: Session) -> None:
+    started(practice)
+    moment = int(time.time()) + 1
+    wait_for(lambda: time.time() > moment)
+    implausible = set()
+    for path in ROOT.glob("helm-charts/*/monitoring/dashboard.yaml"):
+        for panel in yaml.safe_load(path.read_text())["panels"]:
+            is_bad_news = re.search(r"\b(down|fail\w*|errors?|lag|unavailable)\b", panel["title"], re.IGNORECASE)
+            for query in panel["queries"]:
+                expression = query["expression"].replace("$namespace", "default").replace("$release", "web")
+                for one in ask(practice, expression, start=moment, end=moment, step=1):
+                    value = float(one["values"][0][1])
+                    is_odd = {"seconds": value >= 1, "bytes": 0 < value < 1024}.get(panel.get("unit"))
+                    if is_odd or (is_bad_news and value):
+                        implausible.add((path.parts[-3], panel["title"], value))
+    assert implausible == set()
 
 
 def test_the_panels_agree_with_each_other_and_with_the_cluster(practice: Session) -> None:
