@@ -36,7 +36,7 @@ apiVersion: anywhere/v1
 kind: Service
 name: clickstream
 package: anywhere/spark-stream
-bindings: {kafka: events, cassandra: clicks, objectStore: files}
+bindings: {kafka: events, cassandra: visits, objectStore: files}
 values:
   main:
     text: |
@@ -67,7 +67,7 @@ values:
 ---
 apiVersion: anywhere/v1
 kind: Service
-name: clicks
+name: visits
 package: anywhere/cassandra
 ---
 apiVersion: anywhere/v1

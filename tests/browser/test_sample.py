@@ -21,7 +21,7 @@ SERVICES = {
     "cache",
     "events",
     "clickstream",
-    "clicks",
+    "visits",
     "recommender",
     "mlflow",
     "experiments",
