@@ -170,6 +170,8 @@ class Release:
             whole = all(
                 item.status.observed_generation == item.metadata.generation
                 and (item.status.ready_replicas or 0) == item.spec.replicas
+                # As the portal does: minReadySeconds gives the nodes time to route to a ready pod.
+                and (item.status.available_replicas or 0) == item.spec.replicas
                 and (item.status.updated_replicas or 0) == item.spec.replicas
                 and (item.status.replicas or 0) == item.spec.replicas
                 for item in [*sets, *deployments]
