@@ -115,6 +115,14 @@ class Stack(Row):
     def __str__(self) -> str:
         return self.name
 
+    @staticmethod
+    def locking() -> models.QuerySet[Stack]:
+        """Return a query that locks the stacks it finds, but not their keys.
+
+        The edit of a member can check its foreign key at the commit, which would deadlock with a lock on the key.
+        """
+        return Stack.objects.select_for_update(of=("self",), no_key=True)
+
 
 class Service(Row):
     """An installed package on a cluster. The Helm release has the service's name, in its namespace."""

@@ -45,7 +45,7 @@ def require_stack_unchanged(stack: Stack, if_match: str | None) -> Iterator[None
     """Like `require_unchanged`, for a stack; an edit of any of its services counts as a change of the stack."""
     with transaction.atomic():
         if if_match is not None and if_match.strip() != "*":
-            Stack.objects.select_for_update(of=("self",)).only("pk").get(pk=stack.pk)
+            Stack.locking().only("pk").get(pk=stack.pk)
             members = list(Service.objects.select_for_update(of=("self",)).filter(stack=stack).only("pk"))
             now = generation(stack)
             _check(stack.name, now, if_match, lambda seen: _edits_of_stack(stack, members, now - seen))

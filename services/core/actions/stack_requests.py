@@ -203,9 +203,7 @@ def _start_operation(
 
 
 def _lock_present(stack: Stack) -> Stack:
-    row = Stack.objects.select_for_update(of=("self",)).select_related(
-        "organization", "cluster", "package", "version"
-    ).get(pk=stack.pk)  # fmt: skip
+    row = Stack.locking().select_related("organization", "cluster", "package", "version").get(pk=stack.pk)
     if row.state != StackState.PRESENT:
         raise errors.stack_uninstalled(row.name)
     return row

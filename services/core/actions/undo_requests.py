@@ -60,7 +60,7 @@ def _check_bound_members(service: Service) -> None:
 
 
 def _reopen_stack(stack_id: UUID) -> None:
-    stack = Stack.objects.select_for_update(of=("self",)).select_related("cluster").get(pk=stack_id)
+    stack = Stack.locking().select_related("cluster").get(pk=stack_id)
     _check_idle(stack.operation)
     same = Stack.objects.filter(cluster=stack.cluster, namespace=stack.namespace, name=stack.name).exclude(pk=stack.pk)
     if same.filter(state=StackState.PRESENT).exists():

@@ -78,7 +78,7 @@ def _load_stack(run: Run) -> Stack:
 def _locked(stack: Stack) -> Iterator[None]:
     """Open a transaction that locks the stack's row; always before service and operation rows, as requests do."""
     with transaction.atomic():
-        Stack.objects.select_for_update(of=("self",)).only("pk").get(pk=stack.pk)
+        Stack.locking().only("pk").get(pk=stack.pk)
         yield
 
 

@@ -161,7 +161,7 @@ def _locked(service: Service) -> Iterator[None]:
     """Open a transaction that locks the stack's row and then the service's, in the same order as requests."""
     with transaction.atomic():
         if service.stack_id:
-            Stack.objects.select_for_update(of=("self",)).only("pk").get(pk=service.stack_id)
+            Stack.locking().only("pk").get(pk=service.stack_id)
         with desired_release.locked(service):
             yield
 

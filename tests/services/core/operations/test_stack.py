@@ -19,11 +19,12 @@ from anywhere.operations.models import FINAL, Operation
 from catalog.models import Package, Version
 from services.core import errors, tasks
 from services.core.actions import service_requests, stack_requests
+from services.core.actions.preconditions import require_stack_unchanged
 from services.core.models import Service, Stack
 from services.core.operations.checks import preflight
 from services.core.rules.checks import preflight_findings
 from services.core.rules.stacks import progress_message
-from services.core.selectors import bindings, service_lists
+from services.core.selectors import bindings, service_lists, stack_details
 from tests.services.core.operations.conftest import (  # fmt: skip
     Killed,
     World,
@@ -615,6 +616,30 @@ def test_a_change_of_a_stack_and_its_worker_never_wait_for_each_other(world, pai
     assert work(operation) == "waiting"
     asking.join()
     assert got == [operation]
+
+
+def test_an_edit_of_a_member_commits_while_a_request_for_its_stack_waits(world, pair):
+    row, _ = install(world, pair)
+    member, outcome = row.services.first(), []
+
+    def request() -> None:
+        try:
+            with require_stack_unchanged(row, f'"{stack_details.generation(row)}"'):
+                outcome.append("done")
+        except Exception as error:
+            outcome.append(error)
+        finally:
+            connection.close()
+
+    asking = threading.Thread(target=request)
+    with transaction.atomic():
+        locked = Service.objects.select_for_update().get(pk=member.pk)
+        asking.start()
+        wait_until_blocking()
+        for _ in range(2):  # after a second update, the commit locks the stack to check the foreign key
+            locked.save(update_fields=["labels"])
+    asking.join(PATIENCE)
+    assert outcome == ["done"]
 
 
 def test_the_stack_resumes_when_a_member_becomes_healthy_late(world, pair):
