@@ -104,10 +104,20 @@ def _groups(expression: str, subjects: list[_Subject]) -> dict[tuple[tuple[str, 
     groups: dict[tuple[tuple[str, str], ...], list[_Subject]] = {}
     for one in subjects:
         version = _VERSION.search(one.name)
-        known = _LABELS | {one.label: one.name, "namespace": one.namespace, "version": version[1] if version else "1"}
+        known = _labels(expression) | {
+            one.label: one.name,
+            "namespace": one.namespace,
+            "version": version[1] if version else "1",
+        }
         names = by if _AGGREGATED.match(expression) else dict.fromkeys([one.label, *by])
         groups.setdefault(tuple((name, known.get(name, "sample")) for name in names), []).append(one)
     return groups
+
+
+def _labels(expression: str) -> dict[str, str]:
+    """Return label values that suit the expression."""
+    request = {"request": "write"} if "cassandra_" in expression else {}
+    return _LABELS | request | ({"code": "5xx"} if 'code=~"5' in expression else {})
 
 
 def _shape(cluster: SimulatedCluster, expression: str, subject: _Subject) -> Shape:

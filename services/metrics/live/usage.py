@@ -54,7 +54,7 @@ def _amounts(resource: str, pods: Objects, metrics: Objects) -> dict[str, float 
     return {
         "used": _sum(metrics, resource) if metrics else None,
         "requested": _total(resource, [_requests(pod) for pod in pods]),
-        "limit": _total(resource, [pod_resources.limits(pod.get("spec") or {}) for pod in pods]),
+        "limit": _total(resource, [_limits(pod) for pod in pods]),
     }
 
 
@@ -62,8 +62,7 @@ def _lines(resource: str, pods: Objects) -> list[tuple[str, float]]:
     """Return (label, value) of each request and limit of a single pod, each value once."""
     found: dict[tuple[str, float], str] = {}
     for pod in pods:
-        limits = pod_resources.limits(pod.get("spec") or {})
-        for word, amounts in (("Requested", _requests(pod)), ("Limit", limits)):
+        for word, amounts in (("Requested", _requests(pod)), ("Limit", _limits(pod))):
             if amounts.get(resource):
                 found.setdefault((word, float(amounts[resource])), name_of(pod))
     words = [word for word, _ in found]
@@ -100,6 +99,18 @@ def _is_active(pod: Object) -> bool:
 
 def _requests(pod: Object) -> pod_resources.Amounts:
     return pod_resources.requests(pod.get("spec") or {}, mapping_at(pod, "status"))
+
+
+def _limits(pod: Object) -> pod_resources.Amounts:
+    """Return the limits that hold for the whole pod. A sidecar's limit alone does not, although a quota counts it."""
+    spec = mapping_at(pod, "spec")
+    sidecars = [one for one in mappings_at(spec, "initContainers") if one.get("restartPolicy") == "Always"]
+    each = [mapping_at(one, "resources", "limits") for one in (*mappings_at(spec, "containers"), *sidecars)]
+    return {
+        name: amount
+        for name, amount in pod_resources.limits(spec).items()
+        if name in mapping_at(spec, "resources", "limits") or all(name in limits for limits in each)
+    }
 
 
 def _total(resource: str, each: Sequence[pod_resources.Amounts]) -> float | None:

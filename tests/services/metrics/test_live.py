@@ -16,7 +16,7 @@ from catalog.errors import InvalidPackage
 from catalog.publishing.actions import publish_archive
 from services.core.models import Sighting
 from services.metrics.api.views import MetricsOut
-from services.metrics.live import metrics
+from services.metrics.live import metrics, usage
 from services.metrics.selectors.monitoring import OWN_PROMETHEUS
 from tests.charts.chart import ROOT
 from tests.services.metrics.measured import SERVER, service, there, with_volume
@@ -67,6 +67,15 @@ def test_series_lie_on_the_grid_beside_requests_and_limits(there):
         "memory": {"used": 0.5, "requested": 2.0**30, "limit": 2.0**31},
         "restarts": 3, "volumes": [{"name": "data-db-0", "used": 0.5, "capacity": 2.0**31, "shares_disk": False}],
     }  # fmt: skip
+
+
+@pytest.mark.parametrize("kind", ["containers", "initContainers"])
+def test_the_limit_of_a_sidecar_alone_is_not_that_of_its_pod(kind):
+    spec = {"containers": [{"resources": {"limits": {"memory": "1Gi"}}}], "initContainers": []}
+    spec[kind].append({"restartPolicy": "Always", "resources": {"limits": {"cpu": "100m", "memory": "1Gi"}}})
+    found = usage.usage_of([{"metadata": {"name": "db-0"}, "spec": spec}], [])
+    assert [found["amounts"][name]["limit"] for name in ("cpu", "memory")] == [None, 2.0**31]
+    assert [label for label, _ in found["lines"]["cpu"]] == ["Requested for each pod"]
 
 
 def test_only_the_wanted_panels_are_shown(there):
