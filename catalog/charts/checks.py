@@ -4,12 +4,32 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from anywhere.kubernetes.objects import mappings_at, number_at
 from catalog.charts import reading
 from catalog.charts.reading import Chart
 from catalog.errors import InvalidPackage
 from catalog.rules.kube_versions import is_allowed
 
 OLDER_KUBERNETES = ("v1.32.0", "v1.34.0")
+
+
+def problems_with_endpoints(chart: Chart, path: Path) -> list[str]:
+    """Return a warning if none of the endpoints in package.yaml has the port of a Service. Values may add others."""
+    declared = {endpoint["port"] for endpoint in chart.definition.get("endpoints") or ()}
+    if not declared or chart.definition.get("derived"):
+        return []
+    try:
+        objects = reading.render(path, chart.examples[0], chart.kubernetes)
+    except InvalidPackage:  # it needs a cluster, or the values of a plan
+        return []
+    services = [one for one in objects if one.get("kind") == "Service"]
+    served = {number_at(port, "port") for one in services for port in mappings_at(one, "spec", "ports")}
+    if not served or declared & served:
+        return []
+    named, offered = (", ".join(map(str, sorted(ports))) for ports in (declared, served))
+    return [
+        f"package.yaml: clients cannot connect, because endpoints has the port {named}, and the Services {offered}."
+    ]
 
 
 def problems_on_older_kubernetes(chart: Chart, path: Path) -> list[str]:

@@ -29,7 +29,7 @@ def publish(run: Run) -> None:
         if channel := run.input.get("channel"):
             releases.move_channel(version.package, actor, channel, version)
         chart = reading.read(data)
-        warnings = chart.findings
+        warnings = chart.findings + checks.problems_with_endpoints(chart, cache.fetch(version.digest))
         if version.state == VersionState.DRAFT:
             warnings = warnings + checks.problems_on_older_kubernetes(chart, cache.fetch(version.digest))
         warnings = warnings + corrections.warnings(version)

@@ -11,7 +11,7 @@ from anywhere.cli.catalog.authoring import generate, new
 from anywhere.cli.catalog.charts import archive
 from anywhere.cli.lib.errors import USAGE, CliError
 from anywhere.lib.installation import ROOT
-from catalog.charts import cache, reading
+from catalog.charts import cache, checks, reading
 from catalog.errors import InvalidPackage
 
 pytestmark = pytest.mark.ci
@@ -47,6 +47,19 @@ def test_the_chart_of_the_tutorial_is_published(courier):
     chart = published(courier)
     assert chart.plans[0]["requests"]["cpu"] == pytest.approx(0.11)
     assert chart.definition["probe"][0]["container"] == "tools"
+
+
+def test_an_endpoint_on_another_port_than_the_servers_is_warned_of(courier):
+    def warnings() -> list[str]:
+        with cache.temporary_file(archive(courier)) as file:
+            return checks.problems_with_endpoints(published(courier), file)
+
+    assert warnings() == []
+    package = courier / "package.yaml"
+    package.write_text(package.read_text().replace("port: 6379", "port: 4222"))
+    assert warnings() == [
+        "package.yaml: clients cannot connect, because endpoints has the port 4222, and the Services 6379."
+    ]
 
 
 def test_a_block_that_the_chart_writes_replaces_the_default_and_generating_again_changes_nothing(courier):
