@@ -87,7 +87,7 @@ def check_the_topics(taken: Seat, api: Api, org: str, kafka: str) -> None:
     assert "have no records" in api.client.post(f"/api/v1/services/{kafka}/reset-offsets/", json=reset).json()["detail"]
 
 
-def test_one_click_furnishes_the_sample_and_one_removes_it(sit: Callable[..., Seat], api: Api) -> None:
+def test_the_sample_is_created_explored_and_removed(sit: Callable[..., Seat], api: Api) -> None:
     taken, org = sit(), api.organization("sample")
     page = taken.open(f"/o/{org}")
     assert_accessible(taken)
@@ -100,6 +100,7 @@ def test_one_click_furnishes_the_sample_and_one_removes_it(sit: Callable[..., Se
     for name in SERVICES:
         expect(page.get_by_role("main").get_by_role("link", name=re.compile(f"^{name}")).first).to_be_visible()
     assert_accessible(taken)
+    assert page.locator(".graph-scroll").evaluate("one => one.scrollWidth - one.clientWidth") == 0
     found = services(api, org)
     assert api.call("GET", f"services/{found['orders']['id']}/volume-backups/")["results"]
     assert api.call("GET", f"organizations/{org}/backup-storage/")["bucket"] == ""
@@ -114,6 +115,10 @@ def test_one_click_furnishes_the_sample_and_one_removes_it(sit: Callable[..., Se
     versions = f"services/{found['recommender']['id']}/model-versions/"
     wait_for(lambda: api.call("GET", versions)["results"][0]["stage"] == "live", "the version is live", 90)
     assert_accessible(taken)
+    page.get_by_role("link", name="Change the rules").click()
+    rules = page.locator("details[open] > summary").filter(has_text="Promotion rules")
+    expect(rules).to_be_focused()
+    expect(rules).to_be_in_viewport()
     taken.open(f"/o/{org}/services/{found['orders']['id']}/backups").get_by_text("Simulated, like").wait_for()
     assert_accessible(taken)
     taken.open(f"/o/{org}/services/{found['orders']['id']}/metrics")
@@ -124,6 +129,8 @@ def test_one_click_furnishes_the_sample_and_one_removes_it(sit: Callable[..., Se
     assert api.finished(api.call("POST", f"organizations/{org}/sample/", {}))["state"] == "succeeded"
     assert {name: one["id"] for name, one in services(api, org).items()} == {k: v["id"] for k, v in found.items()}
     press(taken.open(f"/o/{org}/projects/sample"), "Remove the sample")
+    expect(page.get_by_role("dialog")).to_contain_text("also those that you have added")
+    press(page, "Remove")
     page.get_by_role("main").get_by_role("link", name="Home").click()
     expect(page.get_by_role("button", name="Try the sample project")).to_be_visible()
     assert_accessible(taken)

@@ -29,6 +29,8 @@ export interface SchemaFormState {
   onChange: (path: string, value: Json | undefined) => void
   onSecret: (path: string, value: string) => void
   onUndo: (path: string) => void
+  /** The path of the values that a link leads to. */
+  target?: string
   /** Maintainer tools rendered below each field. */
   tools?: (field: FormField) => ReactNode
   /** Reports a parse error in a field. */

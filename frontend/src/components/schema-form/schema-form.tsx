@@ -48,6 +48,8 @@ export interface SchemaFormProps {
   isInstalled?: boolean
   /** Paths that another control of the page sets, such as the replica count set by a plan. */
   hiddenPaths?: string[]
+  /** The path of the values that a link leads to. Their group opens and gets the focus. */
+  target?: string
   /** Maintainer tools rendered below each field. */
   tools?: SchemaFormState['tools']
   onChange: (values: Values) => void
@@ -70,6 +72,11 @@ function secretText(group: FormGroup, mode: 'install' | 'change'): string {
   return secret.every((field) => field.form.generate) ? 'generated' : ''
 }
 
+function reveal(heading: HTMLElement | null): void {
+  heading?.focus({ preventScroll: true })
+  heading?.parentElement?.scrollIntoView({ block: 'center' })
+}
+
 function Group({
   group,
   merged,
@@ -79,11 +86,12 @@ function Group({
   merged: Values
   children: ReactElement[]
 }): ReactElement {
-  const { isChanged, errors, secrets, mode } = useSchemaForm()
+  const { isChanged, errors, secrets, mode, target } = useSchemaForm()
+  const isTarget = group.fields.some(({ path }) => `${path}.`.startsWith(`${target ?? ''}.`))
   const bad = group.fields.some((field) => errorsAt(errors, field.path).length > 0)
   const changed = (path: string) => isChanged(path) || Boolean(secrets[path])
   // A group opened by an error stays open once the error is fixed.
-  const [opened, setOpened] = useState(false)
+  const [opened, setOpened] = useState(isTarget)
   const [wasBad, setWasBad] = useState(false)
   if (bad !== wasBad) {
     setWasBad(bad)
@@ -97,7 +105,7 @@ function Group({
     )
   return (
     <details className="more" open={opened} onToggle={(event) => setOpened(event.currentTarget.open)}>
-      <summary>
+      <summary ref={isTarget ? reveal : undefined}>
         <Icon name="right" className="chev" />
         {group.name}
         <span className="end">
@@ -249,6 +257,7 @@ export function SchemaForm(props: SchemaFormProps): ReactElement {
     onChange: (path, value) => onChange(changeValue(base, values, path, value)),
     onSecret: (path, value) => onSecrets({ ...secrets, [path]: value }),
     onUndo: (path) => onChange(unsetPath(values, path)),
+    target: props.target,
     tools,
     report: onUnreadable,
   }

@@ -1,9 +1,9 @@
 /** On the sample project's page: that it is simulated, what to look at, and its removal. */
 import { useQuery, useQueryClient } from '@tanstack/react-query'
-import { type ReactElement, useEffect } from 'react'
+import { type ReactElement, useEffect, useState } from 'react'
 import { Button, ButtonLink } from '../../components/button'
+import { ConfirmDialog } from '../../components/dialog'
 import { NeedsRealCluster } from '../../components/needs-real-cluster'
-import { ProblemPanel } from '../../components/problem-panel'
 import { useLimit, useMayChangeAnywhere } from '../../lib/limit'
 import { isActive, operationTitle } from '../../lib/operations'
 import { providersQuery } from '../../lib/providers'
@@ -16,6 +16,7 @@ export function SampleNote({ org }: { org: string }): ReactElement {
   const mayOperate = useMayOperate()
   const sample = useQuery({ ...sampleQuery(org), enabled: !useLimit() }).data
   const remove = useSampleRequest(org, 'delete')
+  const [isRemoving, setRemoving] = useState(false)
   const { operation, waiting_model_id: model, grant } = sample ?? {}
   const queryClient = useQueryClient()
   const provider = grant?.provider
@@ -55,13 +56,30 @@ export function SampleNote({ org }: { org: string }): ReactElement {
             </ButtonLink>
           )}
           {mayChange && (
-            <Button small variant="danger" busy={remove.isPending} onClick={() => remove.mutate()}>
+            <Button small variant="danger" onClick={() => setRemoving(true)}>
               Remove the sample
             </Button>
           )}
         </span>
       </section>
-      {remove.error && <ProblemPanel problem={remove.error} alert />}
+      <ConfirmDialog
+        title="Remove the sample?"
+        opened={isRemoving}
+        onClose={() => {
+          setRemoving(false)
+          remove.reset()
+        }}
+        verb="Remove"
+        danger
+        busy={remove.isPending}
+        problem={remove.error}
+        onConfirm={() => remove.mutate()}
+      >
+        <p>
+          This deletes the project, its provider, and its practice cluster with every service on it, also those that you
+          have added. Services on other clusters stay. You can create the sample again.
+        </p>
+      </ConfirmDialog>
     </>
   )
 }

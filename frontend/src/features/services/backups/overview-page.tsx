@@ -74,13 +74,14 @@ function Row({ row, org, onRestore }: { row: BackupSummary; org: string; onResto
   )
 }
 
-function NoStorage({ org }: { org: string }): ReactElement {
+function NoStorage({ org, hasSimulated }: { org: string; hasSimulated: boolean }): ReactElement {
   const isOwner = useRole() === 'owner'
   return (
     <div className="note v-degraded">
       <VerdictIcon verdict="degraded" />
       <p className="grow">
         <b>{storageTexts.none}.</b> {storageTexts.ownerSets}
+        {hasSimulated && ' The backups on a practice cluster are simulated.'}
       </p>
       {isOwner && (
         <ButtonLink variant="main" to="/o/$org/settings/backup-storage" params={{ org }}>
@@ -110,7 +111,9 @@ export function BackupsOverviewPage(): ReactElement {
           <SkeletonCard lines={5} />
         </Loading>
       )}
-      {isLoaded && storage.data?.bucket === '' && <NoStorage org={org} />}
+      {isLoaded && storage.data?.bucket === '' && (
+        <NoStorage org={org} hasSimulated={all.some((row) => row.state !== 'off' && row.service.cluster.is_practice)} />
+      )}
       {isLoaded && (
         <section className="card">
           {rows.length > 0 ? (

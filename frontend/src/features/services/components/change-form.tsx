@@ -1,6 +1,6 @@
 /** Change values, plan or version: the same form as for installing; the plan is shown before confirming. */
 import { useQuery, useQueryClient } from '@tanstack/react-query'
-import { Link } from '@tanstack/react-router'
+import { Link, useLocation } from '@tanstack/react-router'
 import { type ReactElement, useMemo, useState } from 'react'
 import { asProblem } from '../../../api/client'
 import type { PackageForm, Service, ServiceValues } from '../../../api/types'
@@ -141,6 +141,7 @@ function Fields({
     () => offered?.filter((each) => each.service !== service.name || each.namespace !== service.namespace) ?? null,
     [offered, service.name, service.namespace],
   )
+  const target = useLocation({ select: ({ hash }) => hash })
   const base = useMemo(() => defaultsOf(form, draft.plan), [form, draft.plan])
   return (
     <div className="split" style={{ '--rail': '23rem' }}>
@@ -168,6 +169,7 @@ function Fields({
             clusterName={service.cluster.name}
             hiddenPaths={service.has_variables ? hiddenPaths : undefined}
             mode="change"
+            target={target}
             isInstalled={service.installed}
             onChange={(values) => onChange({ ...draft, values })}
             onSecrets={(secrets) => onChange({ ...draft, secrets })}

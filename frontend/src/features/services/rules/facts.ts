@@ -11,7 +11,7 @@ const startSeconds = 600
 
 /** The singular: "brokers" → "broker", "copies of each version" → "copy of each version". */
 function one(title: string): string {
-  return title.replace(/ies\b|s$/, (ending) => (ending === 's' ? '' : 'y'))
+  return title.replace(/ies\b|s(?= (?:of|per) |$)/, (ending) => (ending === 's' ? '' : 'y'))
 }
 
 const planText = (plan: string): string =>

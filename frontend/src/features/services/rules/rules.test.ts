@@ -34,6 +34,8 @@ describe('desired state', () => {
     )
     expect(sizeSummary({ desired, scaling: copies })).toBe('Standard, 3 copies of each version')
     expect(sizeSummary({ desired: one, scaling: copies })).toBe('Standard, 1 copy of each version')
+    const replicas = [scaling({ title: 'Replicas per version' })]
+    expect(sizeSummary({ desired: one, scaling: replicas })).toBe('Standard, 1 replica per version')
   })
 })
 

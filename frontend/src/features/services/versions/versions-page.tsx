@@ -27,6 +27,7 @@ function Configure({ children }: { children: string }): ReactElement | null {
         to="/o/$org/services/$id/settings/configuration"
         params={{ org, id: service.id }}
         search={{ do: 'change' }}
+        hash="promotion"
       >
         {children}
       </ButtonLink>

@@ -3,6 +3,7 @@ import type { ReactElement } from 'react'
 import type { LogLine, ShownService } from '../../../api/types'
 import { CodeBlock } from '../../../components/code-block'
 import { Instant, TextWithTimes } from '../../../components/time'
+import { kindLabel } from '../../../lib/operations'
 
 const SHOWN_EVENTS = 50
 
@@ -53,7 +54,7 @@ export function EventTable({ events }: Pick<ShownService, 'events'>): ReactEleme
             <td className="nowrap">
               <Instant at={event.at} />
             </td>
-            <td data-l="What">{event.reason}</td>
+            <td data-l="What">{event.kind === 'operation' ? kindLabel(event.reason) : event.reason}</td>
             <td data-l="Message" className="break">
               <TextWithTimes text={event.message} /> <span className="small dim">{event.object}</span>
             </td>
