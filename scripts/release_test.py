@@ -6,6 +6,7 @@ Without names, it runs the areas that have no result for the code of this checko
 from __future__ import annotations
 
 import argparse
+import os
 import subprocess
 import sys
 from collections import Counter
@@ -21,6 +22,7 @@ from scripts.suite_setup import Needs, SetupFailed
 
 SOURCES = (".", f":!{release_report.FILE}", ":!helm-charts/*/conformance.json")  # all but what a run writes
 SKIPPED = "skipped"
+SHORTENING = ("SHORT", "STEPS")  # variables with which conformance and soak tests can check less
 OPTIONS = ("-vv", "--instafail", "--no-skips", "--durations=20", "-o", "junit_logging=system-out")
 PARTS = {TOGETHER: ("-m", f"not {ALONE}", "-n", "2", "-p", "tests.support.distribution"), ALONE: ("-m", ALONE)}
 
@@ -61,6 +63,7 @@ def result_of(commit: str, outcomes: Sequence[Outcome]) -> AreaResult:
     counts = Counter(verdicts.values())
     notes = [f"`{test}` has failed." for test, verdict in verdicts.items() if verdict == FAILED]
     notes += [f"`{test}` was skipped: {reason}" for test, reason in skips.items()]
+    notes += [f"It ran with `{name}={os.environ[name]}`." for name in SHORTENING if os.environ.get(name)]
     if runner.TIMED_OUT in codes:
         notes.append(f"The tests were not done within {MINUTES:g} minutes.")
     elif codes and not counts[FAILED]:

@@ -137,6 +137,7 @@ jobs:
         area: ${{ fromJSON(needs.areas.outputs.names) }}
     runs-on: ubuntu-24.04 # some images, such as MLServer's, are built for x86-64 only
     timeout-minutes: 120
+    continue-on-error: ${{ matrix.area == 'power-cuts' }} # kind's volumes cannot lose what was not synced
     steps:
       - *checkout
       - *prepare

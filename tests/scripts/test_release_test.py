@@ -114,6 +114,12 @@ def test_an_area_that_hangs_dies_or_has_no_tests_fails(checkout, monkeypatch, bo
     assert release_report.read(checkout.root)["browser"].notes == (note,)
 
 
+def test_the_report_says_when_a_run_was_shortened(monkeypatch):
+    monkeypatch.setenv("STEPS", "2")
+    monkeypatch.delenv("SHORT", raising=False)
+    assert release_test.result_of("abcd1234", []).notes == ("It ran with `STEPS=2`.",)
+
+
 def test_a_pass_with_uncommitted_changes_is_not_one_of_the_commit(checkout):
     commit = checkout.commit({"tests/test_a.py": source("browser", "assert 1 == 2")})
     (checkout.root / "tests/test_a.py").write_text(source("browser"))
