@@ -32597,7 +32597,8 @@ components:
           readOnly: true
         can_roll_back:
           type: boolean
-          description: Return whether the revision is a valid rollback target.
+          description: Return whether the revision is a valid rollback target; the
+            current one is, after an unapplied change.
           readOnly: true
       required:
       - at

@@ -11497,7 +11497,7 @@ export interface components {
             readonly commit: string;
             /** @description Return the image that the user has named, without its registry; empty for a built one. */
             readonly image: string;
-            /** @description Return whether the revision is a valid rollback target. */
+            /** @description Return whether the revision is a valid rollback target; the current one is, after an unapplied change. */
             readonly can_roll_back: boolean;
         };
         /** @description A page of RevisionOut. */

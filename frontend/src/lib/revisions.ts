@@ -16,5 +16,5 @@ export function useRollbackTarget({ subject, error, applied }: Operation): numbe
   const remedy = error?.next.find(({ action }) => action === 'rollback')
   const enabled = subject.type === 'service' && remedy !== undefined && remedy.revision === undefined && !applied
   const { data } = useQuery({ ...historyQuery(subject.id ?? ''), enabled })
-  return enabled ? data?.find((one) => one.status === 'current' && one.can_roll_back)?.revision : remedy?.revision
+  return enabled ? data?.find(({ status }) => status === 'current')?.revision : remedy?.revision
 }

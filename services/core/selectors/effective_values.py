@@ -6,9 +6,11 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
+from django.db.models import Q
+
 from anywhere.clusters import selectors as clusters
 from anywhere.clusters.rules.facts import DEFAULT_DOMAIN
-from anywhere.operations.models import FINAL, Operation
+from anywhere.operations.models import FINAL, Operation, State
 from catalog.models import Version
 from catalog.rules.definition import is_application
 from catalog.rules.values import MASK, MASKED, find, holds, insert_secrets, on_defaults
@@ -95,8 +97,11 @@ def has_unapplied_change(service: Service) -> bool:
 
     A rollback does not count: to repeat one must not undo it.
     """
-    rows = Operation.objects.filter(subject_type="service", subject_id=service.pk, kind__in=("change", "scale"))
-    return rows.filter(generation__gt=service.applied_generation).exists()
+    rows = Operation.objects.filter(subject_type="service", subject_id=service.pk, kind__in=APPLYING_KINDS)
+    applied = rows.filter(Q(state=State.SUCCEEDED) | Q(pk__in=service.revisions.values("operation")))
+    if last := applied.order_by("-created_at").values_list("created_at", flat=True).first():
+        rows = rows.filter(created_at__gt=last)
+    return rows.filter(kind__in=("change", "scale")).exists()
 
 
 def last_working_values(service: Service) -> dict[str, Any]:

@@ -401,24 +401,28 @@ def test_monitoring_is_shown_installed_named_and_forgotten(serve, options, code,
     assert options or "anywhere clusters monitoring home --use watch/numbers:9090" in shown
 
 
-def edited(serve, *authors: str | None) -> Server:
-    """Return a server that refuses the first request, because these have changed the service."""
-    edits = [{"by": author, "changes": []} for author in authors]
+USER_DELETED = {"by": None, "changes": [{"what": "value", "path": "users", "before": ["app"], "after": []}]}
+
+
+def edited(serve, edits: list[dict]) -> Server:
+    """Return a server that refuses the first request because of these edits."""
     answers = iter([(412, {"code": "service.changed_meanwhile", "generation": 9, "edits": edits}), (202, OPERATION)])
     return serve(lambda path: next(answers))
 
 
-def test_an_action_is_sent_again_after_the_portals_own_edits(serve):
-    server = edited(serve, None, None)
-    assert client(server).post("stacks/s1/uninstall/", seen=7) == OPERATION
+def test_an_uninstall_is_sent_again_after_the_portals_own_edits(serve):
+    server = edited(serve, [USER_DELETED] * 2)
+    assert client(server).uninstall("stacks/s1/", {}, 7) == OPERATION
     assert server.preconditions == ['"7"', '"9"']
 
 
-@pytest.mark.parametrize("authors", [(None, "bob@example.org"), ()])
-def test_an_action_is_refused_after_any_other_edit(serve, authors):
-    server = edited(serve, *authors)
+@pytest.mark.parametrize(
+    "edits", [[USER_DELETED, USER_DELETED | {"by": "bob@example.org"}], [{"by": None, "changes": []}], []]
+)
+def test_an_uninstall_is_refused_after_any_other_edit(serve, edits):
+    server = edited(serve, edits)
     with pytest.raises(CliError):
-        client(server).post("stacks/s1/uninstall/", seen=7)
+        client(server).uninstall("stacks/s1/", {}, 7)
     assert server.preconditions == ['"7"']
 
 

@@ -182,17 +182,23 @@ class Client:
         return self.call("GET", path, params={k: v for k, v in params.items() if v not in (None, "")})
 
     def post(self, path: str, body: Any = None, seen: int | None = None) -> Any:
-        """Return the JSON of a POST. An edit since `seen` refuses it, unless the portal has made that on its own."""
-        body = {} if body is None else body
+        """Return the JSON of a POST."""
+        return self.call("POST", path, body if body is not None else {}, seen=seen)
+
+    def uninstall(self, address: str, body: Any, seen: int | None) -> Any:
+        """Request an uninstall and return the operation; refused if a person has changed its subject since `seen`.
+
+        The portal changes values on its own, as when it deletes the user of a service that was just uninstalled.
+        """
         for _ in range(EDIT_ATTEMPTS - 1):
             try:
-                return self.call("POST", path, body, seen=seen)
+                return self.post(f"{address}uninstall/", body, seen)
             except CliError as refused:
                 edits = refused.problem.get("edits") if refused.problem.get("code") == errors.SERVICE_CHANGED else None
-                if not edits or any(edit["by"] for edit in edits):
+                if not edits or any(edit["by"] or not edit["changes"] for edit in edits):
                     raise
                 seen = refused.problem["generation"]
-        return self.call("POST", path, body, seen=seen)
+        return self.post(f"{address}uninstall/", body, seen)
 
     def upload(self, path: str, archive: bytes) -> Any:
         """Return the JSON of a POST of an archive, which may be larger than a JSON body."""

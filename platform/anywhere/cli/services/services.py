@@ -483,7 +483,8 @@ def uninstall(
     body |= {"skip_hooks": True} if skip_hooks else {}
     body |= {"skip_backup": True} if skip_backup else {}
     done = f"{service['name']} is {'removed from the portal' if forget else 'uninstalled'}."
-    return output.follow(client, client.act(service, "uninstall", body), wait, timeout, done)
+    operation = client.uninstall(f"services/{service['id']}/", body, service["desired"]["generation"])
+    return output.follow(client, operation, wait, timeout, done)
 
 
 app.command("bindable")(binds.bindable)

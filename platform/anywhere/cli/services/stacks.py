@@ -158,7 +158,7 @@ def uninstall(
         return DONE
     body = {"delete_data": delete_data, "confirm": confirm} if delete_data else {}
     body |= {"delete_data_later": True, "confirm": confirm} if delete_data_later else {}
-    operation = client.post(f"stacks/{stack['id']}/uninstall/", body, seen=stack.get("generation"))
+    operation = client.uninstall(f"stacks/{stack['id']}/", body, stack.get("generation"))
     return output.follow(client, operation, wait, timeout, f"{stack['name']} is uninstalled.")
 
 
