@@ -74,7 +74,7 @@ function secretText(group: FormGroup, mode: 'install' | 'change'): string {
 
 function reveal(heading: HTMLElement | null): void {
   heading?.focus({ preventScroll: true })
-  heading?.parentElement?.scrollIntoView({ block: 'center' })
+  heading?.scrollIntoView({ block: 'center' })
 }
 
 function Group({
