@@ -110,7 +110,6 @@ export function DeploymentsPage(): ReactElement {
             to="/o/$org/services/$id/settings/configuration"
             params={{ org, id: service.id }}
             search={{ do: 'change' }}
-            hash="workers"
           >
             Add a worker
           </ButtonLink>
