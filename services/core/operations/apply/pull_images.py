@@ -39,7 +39,7 @@ def plan(run: Run, gateways: Gateways, service: Service, rendered: Sequence[Obje
         node = next((text_at(pod, "spec", "nodeName") for pod in pods if is_running_and_ready(pod)), "")
         if _changes_login(gateways, service, workload, rendered):
             run.log(
-                f"The images of {ref.name} are not pulled first: the change also adds their registry credentials.",
+                f"The images of {ref.name} are not pulled first: they need a new service account or pull secret.",
                 level="warning",
             )
         elif node:
