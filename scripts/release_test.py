@@ -119,7 +119,8 @@ def run_areas(root: Path, names: Sequence[str]) -> int:
     for area in areas:
         result = run_area(root, area, needs)
         if runner.interrupted.is_set():
-            print(f"Interrupted. `make release-test` resumes, and starts {area} again.")
+            rest = f' AREA="{" ".join(areas[areas.index(area) :])}"' if names else ""
+            print(f"Interrupted. `make release-test{rest}` resumes, and starts {area} again.")
             return runner.INTERRUPTED
         release_report.write(root, {**release_report.read(root), area: result})
     results = {area: run for area, run in release_report.read(root).items() if area in (names or AREAS)}

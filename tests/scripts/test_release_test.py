@@ -73,12 +73,16 @@ def test_two_files_run_at_a_time_and_then_what_must_be_alone_even_after_a_failur
     assert results(checkout) == {"kafka": ("failed", "3 passed, 1 failed")}
 
 
-def test_an_interrupted_area_gets_no_result_and_is_the_one_to_resume(checkout, interruptible):
+def test_an_interrupted_area_gets_no_result_and_is_the_one_to_resume(checkout, interruptible, capsys):
     interrupting = source("kafka", "os.kill(os.getppid(), signal.SIGUSR1); time.sleep(600)")
     checkout.commit({"tests/test_a.py": source("browser"), "tests/test_b.py": interrupting})
     assert release_test.run_areas(checkout.root, []) == 130
     assert results(checkout) == {"browser": ("passed", "1 passed")}
     assert release_test.remaining(checkout.root) == ["kafka"]
+    assert "`make release-test` resumes" in capsys.readouterr().out
+    runner.interrupted.clear()
+    assert release_test.run_areas(checkout.root, ["browser", "kafka"]) == 130
+    assert '`make release-test AREA="kafka"` resumes' in capsys.readouterr().out
 
 
 def test_only_an_optional_test_may_skip_and_the_report_names_it(checkout):

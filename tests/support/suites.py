@@ -115,4 +115,5 @@ def pytest_make_collect_report(
 def _fail_skip(config: pytest.Config, report: pytest.TestReport | pytest.CollectReport) -> None:
     if report.skipped and config.getoption("--no-skips") and isinstance(report.longrepr, tuple):
         report.outcome = "failed"
-        report.longrepr = f"Unexpected skip: {report.longrepr[2].removeprefix('Skipped: ')}"
+        reason = report.longrepr[2].removeprefix("Skipped: ")
+        report.longrepr = f"Unexpected skip: {reason}\nProvide what it needs, or mark it `pytest.mark.optional`."
