@@ -135,6 +135,6 @@ def test_a_service_is_shared_under_a_domain(sit: Callable[..., Seat], api: Any) 
     page.get_by_role("button", name="Expose", exact=True).click(timeout=PATIENT)
     expect(page).to_have_url(re.compile("/operations/"), timeout=PATIENT)
     here.open(f"/o/{org}/services/{done['subject']['id']}/connect")
-    link = page.get_by_role("link", name="http://ideas.example.org/")
-    expect(link).to_have_attribute("href", "http://ideas.example.org/", timeout=PATIENT)
+    expect(page.get_by_role("main")).to_contain_text("http://ideas.example.org/ simulated", timeout=PATIENT)
+    expect(page.get_by_role("link", name="http://ideas.example.org/")).to_have_count(0)  # it would lead nowhere
     expect(page.get_by_text("ideas.example.org A 203.0.113.")).to_be_visible(timeout=PATIENT)
