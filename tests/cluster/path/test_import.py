@@ -68,7 +68,7 @@ def test_postgresql_is_imported_under_writes_although_its_pods_are_killed(aw, ku
         kubectl("-n", name, "rollout", "status", f"statefulset/{name}")
         aw.wait_for(lambda: int(sql("SELECT count(*) FROM writes")[0]) > written, 60, "it follows again")
         aw.wait_for(lambda: latest()["lag_bytes"] is not None, 60, "the lag is measured")
-        assert re.search(r"follows postgres://shop@.* behind", aw.run("import", "show", name))
+        assert re.search(r"is replicating from postgres://shop@.* behind", aw.run("import", "show", name))
         assert aw.json("services", "uninstall", name, code=None)["error"]["code"] == "import.unfinished"
 
         finished = aw.json("import", "finish", name, "--yes")
