@@ -137,4 +137,4 @@ def test_a_service_is_shared_under_a_domain(sit: Callable[..., Seat], api: Any) 
     here.open(f"/o/{org}/services/{done['subject']['id']}/connect")
     expect(page.get_by_role("main")).to_contain_text("http://ideas.example.org/ simulated", timeout=PATIENT)
     expect(page.get_by_role("link", name="http://ideas.example.org/")).to_have_count(0)  # it would lead nowhere
-    expect(page.get_by_text("ideas.example.org A 203.0.113.")).to_be_visible(timeout=PATIENT)
+    expect(page.get_by_role("main")).not_to_contain_text("DNS record")

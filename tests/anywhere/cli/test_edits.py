@@ -64,7 +64,8 @@ def test_a_change_is_made_on_top_of_another_one_unless_both_change_the_same(aw: 
 
 
 def test_a_new_image_is_pulled_before_the_only_server_stops(aw: CommandLine):
-    changed = aw.json("services", "change", "db", "--set", "image.registry=mirror.example.org", "--wait")
+    aw.json("install", "postgresql", "single", "--cluster", "try", "--plan", "small", "--wait")  # `db` has grown
+    changed = aw.json("services", "change", "single", "--set", "image.registry=mirror.example.org", "--wait")
     assert [step["state"] for step in changed["steps"] if step["name"] == "pull"] == ["done"]
     assert "could not be pulled" not in aw.run("operations", "show", changed["id"])
 

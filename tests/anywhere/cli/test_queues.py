@@ -40,7 +40,7 @@ def test_a_restart_runs_while_other_organizations_wait_for_slow_repositories(por
         kinds = client.get("/api/v1/status/").json()["queue"]["kinds"]
         return sum(one["running"] + one["waiting"] for one in kinds if one["kind"] == "refresh_repository")
 
-    aw.run("install", "valkey", "cache", "--cluster", "try")
+    aw.run("install", "valkey", "cache", "--cluster", "try", "--wait")
     service = aw.json("services", "show", "cache")["id"]
     with listening(Slow) as url, portal.client() as client:
         try:
