@@ -556,6 +556,15 @@ describe('connect', () => {
     await user.click(screen.getByRole('button', { name: 'Copy the command that forwards a port' }))
     await waitFor(async () => expect(await navigator.clipboard.readText()).toBe('anywhere connect orders --forward'))
   })
+  test('names the DNS record of its domain', async () => {
+    given()
+    const records = [{ name: 'orders.example.org', type: 'A', value: '203.0.113.7' }]
+    const domain = { host: 'orders.example.org', issuer: '', issuer_kind: '', tls_secret: '', gateway: '', records }
+    const endpoints = [{ name: 'web', host: 'orders.tern-orders.svc', port: 80, scope: 'inside', protocol: 'http' }]
+    answer('get', 'services/s1/connect/', { endpoints, credential_keys: [], snippets: [], public: {}, domain })
+    renderAt('/o/tern/services/s1/connect')
+    expect(await screen.findByText('orders.example.org A 203.0.113.7')).toBeInTheDocument()
+  })
   test('links to the CLI install page and copies the sign-in command', async () => {
     given()
     const { user } = renderAt('/o/tern/services/s1/connect')
