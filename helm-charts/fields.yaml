@@ -62,7 +62,7 @@ resources:
     cpuLimit:
       type: string
       title: CPU limit
-      description: "The most CPU that may be used. Empty: whatever the node has free."
+      description: "The maximum CPU. If empty, the pod can use whatever the node has free."
       pattern: ^$|^([1-9][0-9]{0,6}m|[0-9]{1,4}(\.[0-9]{1,3})?)$
       words: a number of cores, such as 2, 0.5 or 500m
       form: {group: Size, widget: quantity, level: advanced, unit: cores}
@@ -74,14 +74,14 @@ persistence:
     size:
       type: string
       title: Volume size
-      description: For each pod. It can be expanded later if the storage class allows it; it cannot shrink.
+      description: The size of each pod's volume. It can be expanded later if the storage class allows it; it cannot shrink.
       pattern: ^[1-9][0-9]{0,7}(Mi|Gi|Ti)$
       words: an amount with the unit Mi, Gi or Ti, such as 10Gi
       form: {group: Storage, widget: quantity, unit: GiB}
     storageClass:
       type: string
       title: Storage class
-      description: "Empty: the default of the cluster."
+      description: "If empty, the cluster's default storage class is used."
       pattern: ^$|^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
       words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
       form: {group: Storage, widget: storageClass, immutable: true}
@@ -114,7 +114,7 @@ publicService:
     allowedAddresses:
       type: array
       title: Allowed addresses
-      description: The load balancer admits only these ranges, such as 203.0.113.0/24. If empty, it admits everybody.
+      description: The load balancer accepts only these CIDR ranges, such as 203.0.113.0/24. If empty, it accepts all addresses.
       maxItems: 50
       items: {type: string, pattern: "^[0-9a-f.:]+/[0-9]{1,3}$", words: "a range of IP addresses, such as 203.0.113.7/32"}
 
@@ -124,8 +124,8 @@ tls:
   properties:
     enabled:
       type: boolean
-      title: Offer TLS
-      description: Clients can encrypt their connections and verify the server. Those without TLS keep working.
+      title: Enable TLS
+      description: Clients can encrypt their connections and verify the server. Clients without TLS keep working.
       form: {group: Security, level: advanced}
     hosts:
       type: array
@@ -156,7 +156,7 @@ logins:
   additionalProperties:
     type: object
     properties:
-      slot: {type: string, title: Login of the binding, enum: [a, b]}
+      slot: {type: string, title: Active login, enum: [a, b]}
       other: {type: string, title: State of the other login, enum: [opening, closing]}
       rotatedAt: {type: string, title: Time of the last rotation}
       app: {type: string, title: Service that has this user}
@@ -178,19 +178,19 @@ ingress:
     enabled:
       type: boolean
       title: Ingress
-      description: Through the cluster's ingress controller.
+      description: Exposes the service through the cluster's ingress controller.
       form: {group: Network}
     className:
       type: string
       title: Ingress class
-      description: "Empty: the default of the cluster."
+      description: "If empty, the cluster's default ingress class is used."
       pattern: ^$|^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$
       words: "a Kubernetes object name: lowercase letters, digits, hyphens and dots, such as my-object"
       form: {group: Network, widget: ingressClass, showIf: {path: ingress.enabled, equals: true}}
     host:
       type: string
       title: Name
-      description: Such as notebook.example.org. It must resolve to the ingress controller.
+      description: A host name, such as notebook.example.org. It must resolve to the ingress controller.
       pattern: ^$|^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(\.[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)*$
       words: a host name in lowercase letters, such as notebook.example.org
       maxLength: 253
@@ -266,11 +266,11 @@ metrics:
 
 autoscaling:
   type: object
-  title: Scaling by load
+  title: Autoscaling
   properties:
     enabled:
       type: boolean
-      title: Scaling by load
+      title: Autoscaling
       description: The plan or the values scale it by CPU. Turn this off to scale it by hand or by a policy. It needs a metrics server in the cluster.
       form: {group: Size, showIf: {path: autoscaling.enabled, equals: true}}
     minimum:
@@ -310,7 +310,7 @@ runSchedule:
     timeZone:
       type: string
       title: Time zone
-      description: Of the schedule.
+      description: The time zone of the schedule.
       pattern: ^[A-Za-z][A-Za-z0-9_+/-]{0,63}$
       words: the name of a time zone, such as Europe/Berlin
       form: {group: Basics, showIf: {path: schedule.cron, not: ""}}
@@ -351,7 +351,7 @@ env:
 secrets:
   use: env
   title: Secrets
-  description: Stored encrypted, never shown again, and masked in logs. Put plain settings into Variables.
+  description: Stored encrypted, never shown again, and masked in logs. Put settings that are not secret into Variables.
   additionalProperties: {writeOnly: true}
 
 appBindings:
@@ -432,21 +432,21 @@ source:
         ref:
           type: string
           title: Branch
-          description: "Or a tag, or a commit. Empty: the default branch."
+          description: "A branch, a tag or a commit. Empty: the default branch."
           pattern: ^$|^[A-Za-z0-9_][A-Za-z0-9._/+@#-]{0,199}$
           words: the name of a branch or tag, or a commit
           form: {group: Basics}
         username:
           type: string
           title: Git user
-          description: Only where the access token needs one.
+          description: Needed only if the access token requires a user name.
           pattern: ^$|^[!-9;-~]{1,200}$
           words: a name without spaces and colons
           form: {group: Security, level: advanced}
         token:
           type: string
           title: Git access token
-          description: For a private repository. It only has to read.
+          description: For a private repository. Read access is enough.
           pattern: ^$|^[!-~]{1,1000}$
           words: a token without spaces
           writeOnly: true
@@ -454,7 +454,7 @@ source:
         sshKey:
           type: string
           title: Deploy key
-          description: For an SSH address. A private key without a passphrase, which only has to read.
+          description: For an SSH address. A private key without a passphrase. Read access is enough.
           pattern: ^$|^\s*-----BEGIN [A-Z ]*PRIVATE KEY-----[\sA-Za-z0-9+/=-]+$
           words: a private key, which begins with -----BEGIN, not the content of its .pub file
           maxLength: 20000
@@ -462,7 +462,7 @@ source:
           form: {group: Security, widget: password, level: advanced}
         hostKey:
           type: string
-          title: Git host's key
+          title: SSH host key
           description: For an SSH address on a host other than GitHub, GitLab and Bitbucket. The first build shows it.
           pattern: ^$|^[a-z0-9-]{1,40} [A-Za-z0-9+/=]{1,1000}$
           words: the type of a public key and its text, without a host or a comment
@@ -504,13 +504,13 @@ source:
     installCommand:
       type: string
       title: Install command
-      description: "Installs the dependencies. Empty: that of the source's package manager."
+      description: "Installs the dependencies. If empty, the default of the source's package manager is used."
       maxLength: 10000
       form: {group: Basics, level: advanced}
     buildCommand:
       type: string
       title: Build command
-      description: "Runs after the install command. Empty: the one that the source has, if any."
+      description: "Runs after the install command. If empty, the source's own build command is used, if it has one."
       maxLength: 10000
       form: {group: Basics, level: advanced}
     usePlan:
@@ -520,7 +520,7 @@ source:
       form: {group: Advanced}
     buildSecrets:
       type: array
-      title: Secrets of the build
+      title: Build secrets
       description: The secrets and the variables of bindings that the build may read. It gets no others.
       maxItems: 50
       items: {type: string, pattern: "^[A-Za-z_][A-Za-z0-9_]{0,99}$", words: "the name of a variable, such as DATABASE_URL"}
@@ -582,7 +582,7 @@ jmxMetrics:
 nodeSelector:
   type: object
   title: Node labels
-  description: Only nodes with these labels.
+  description: Pods are scheduled only on nodes with these labels.
   propertyNames: {pattern: "^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$", words: "the name of a label, such as node.kubernetes.io/instance-type"}
   additionalProperties: {type: string, pattern: "^$|^[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$", words: "the value of a label: at most 63 letters, digits, dots, underscores and hyphens"}
 
@@ -617,7 +617,7 @@ clusterDomain:
 fullnameOverride:
   type: string
   title: Name
-  description: "Of all resources of the release. Empty: the release name."
+  description: "The base name of all resources of the release. Empty: the release name."
   pattern: ^$|^[a-z]([a-z0-9-]{0,50}[a-z0-9])?$
   words: a name of at most 52 lowercase letters, digits and hyphens, starting with a letter
 
@@ -686,7 +686,7 @@ usual:
       enabled:
         type: boolean
         title: Repeat the probe
-        description: A sidecar checks about twice a minute that clients can write, so that the health stays true between operations.
+        description: A sidecar checks about twice a minute that clients can write, so that the health status stays current between operations.
         form: {group: Monitoring, level: advanced}
       resources: {use: resources, title: Probe resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
   scaleIn: {use: scaleIn}
@@ -752,7 +752,7 @@ sparkDriver:
       properties:
         cpu: {title: Driver CPU, description: "CPU request, in cores."}
         memory: {title: Driver memory, description: "Request and limit. At least 1Gi. Collected results must fit in it."}
-        cpuLimit: {title: Driver CPU limit, description: "The most CPU that may be used. Empty: whatever the node has free."}
+        cpuLimit: {title: Driver CPU limit, description: "The maximum CPU. If empty, the pod can use whatever the node has free."}
 
 sparkExecutors:
   type: object
@@ -778,11 +778,11 @@ sparkExecutors:
       properties:
         cpu: {title: Executor CPU, description: "CPU request of each executor, in cores."}
         memory: {title: Executor memory, description: "Request and limit of each executor. At least 1Gi: about two thirds are its heap."}
-        cpuLimit: {title: Executor CPU limit, description: "The most CPU that may be used. Empty: whatever the node has free."}
+        cpuLimit: {title: Executor CPU limit, description: "The maximum CPU. If empty, the pod can use whatever the node has free."}
     scratch:
       type: string
       title: Scratch space
-      description: Disk of the node for what does not fit in memory.
+      description: Ephemeral storage for data that spills from memory.
       pattern: ^[1-9][0-9]{0,7}(Mi|Gi|Ti)$
       words: an amount with the unit Mi, Gi or Ti, such as 10Gi
       form: {group: Storage, widget: quantity, unit: GiB}
@@ -795,7 +795,7 @@ sparkBindings:
     kafka: {use: binding, title: Kafka, description: The binding Secret of a Kafka service., form: {accepts: kafka}}
     cassandra: {use: binding, title: Cassandra, description: The binding Secret of a Cassandra service., form: {accepts: cassandra}}
     objectStore: {use: binding, title: Object store, description: The binding Secret of an object store., form: {accepts: s3}}
-    database: {use: binding, title: Table catalog, description: "The binding Secret of a PostgreSQL service. With it, tables are Iceberg tables in the object store, and outlast a restart.", form: {accepts: postgresql}}
+    database: {use: binding, title: Table catalog, description: "The binding Secret of a PostgreSQL service. With it, tables are Iceberg tables in the object store, and persist across restarts.", form: {accepts: postgresql}}
 
 sparkConnectors:
   type: object
@@ -804,7 +804,7 @@ sparkConnectors:
     source:
       type: string
       title: Connector source
-      description: "The official image has none. download: from the repository below at each start, checked by their digests. image: the image has them."
+      description: "The official image has no connectors. download: fetch them from the repository below at each start, and verify their digests. image: your image includes them."
       enum: [download, image]
       form: {group: Advanced}
     repository:

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Apache Cassandra
-summary: The wide column store for heavy writes.
+summary: Wide-column database for heavy write loads.
 category: databases
 rank: 110
 keywords: [cassandra, cql, nosql, wide column, database, db, ring, high availability]
@@ -11,7 +11,7 @@ links:
   - {title: Image, url: "https://hub.docker.com/_/cassandra"}
 maintainer: Anywhere
 unmanaged:
-  comparedRestore: The files are compared by size and checksum. A drill counts the rows, for which a snapshot has no exact figure.
+  comparedRestore: The files are compared by size and checksum. A test restore counts the rows, for which a snapshot has no exact figure.
   growth: A server cannot change its rack, so the plan with zones has to be chosen at the install.
 requires:
   kubernetes: ">=1.29.0-0"
@@ -27,13 +27,13 @@ requires:
 profile: server
 server: {holds: tables}
 plans:
-  - {name: small, title: Small, summary: "One server: half a core, 2 GiB of memory, 10 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
-  - {name: standard, title: Standard, summary: "Three servers, each 1 core, 4 GiB of memory, 100 GiB of disk. Survives the loss of one server.", values: plans/standard.yaml}
-  - {name: large, title: Large, summary: "Six servers, each 4 cores, 16 GiB of memory, 500 GiB of disk. Survives the loss of one server.", values: plans/large.yaml}
-  - {name: zones, title: Zones, summary: "Three servers in three zones, each 1 core, 4 GiB of memory, 100 GiB of disk. Survives the loss of a zone. Needs Kubernetes 1.35 and three zones.", values: plans/zones.yaml}
+  - {name: small, title: Small, summary: "One server: 0.5 cores, 2 GiB of memory, 10 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
+  - {name: standard, title: Standard, summary: "Three servers, each 1 core, 4 GiB of memory, 100 GiB of disk. Tolerates the loss of one server.", values: plans/standard.yaml}
+  - {name: large, title: Large, summary: "Six servers, each 4 cores, 16 GiB of memory, 500 GiB of disk. Tolerates the loss of one server.", values: plans/large.yaml}
+  - {name: zones, title: Zones, summary: "Three servers in three zones, each 1 core, 4 GiB of memory, 100 GiB of disk. Tolerates the loss of a zone. Needs Kubernetes 1.35 and three zones.", values: plans/zones.yaml}
 creates:
   - 1 StatefulSet with a pod for each server
-  - 1 volume per pod, which is kept when the service is uninstalled
+  - 1 volume per pod, which is retained when the service is uninstalled
   - 2 Services, one for clients and a headless one
   - 1 Secret with the passwords, and one for each user that applications bind to
   - 1 Job that applies the users and keyspaces

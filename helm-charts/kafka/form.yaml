@@ -10,7 +10,7 @@ properties:
   replicas:
     type: integer
     title: Brokers
-    description: Brokers store the records. 1 for development, 3 or more to survive the loss of one.
+    description: Brokers store the records. 1 for development, 3 or more to tolerate the loss of one.
     minimum: 1
     maximum: 30
     form: {group: Basics}
@@ -28,7 +28,7 @@ properties:
       mechanism:
         type: string
         title: SASL mechanism
-        description: "Of the main user. PLAIN: the password is sent as it is, and a rotation restarts the brokers. SCRAM-SHA-512: the password is never sent."
+        description: "The mechanism of the main user. PLAIN: the password is sent as it is, and a rotation restarts the brokers. SCRAM-SHA-512: the password is never sent."
         enum: [PLAIN, SCRAM-SHA-512]
         form: {group: Security}
       password: {use: password}
@@ -261,11 +261,11 @@ properties:
         properties:
           host:
             type: string
-            title: Host of the source
+            title: Source host
             pattern: ^$|^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$
             words: a host name in lowercase letters, or an IP address, such as kafka.example.org
           port: {type: integer, title: First port of the source, minimum: 1, maximum: 65533}
-      resources: {use: resources, title: Resources of MirrorMaker, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
+      resources: {use: resources, title: MirrorMaker resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
       compare:
         type: object
         title: Comparison with the source
@@ -275,9 +275,9 @@ properties:
   metrics: {use: jmxMetrics}
   lagExporter:
     type: object
-    title: Exporter of the consumer lag
+    title: Consumer lag exporter
     properties:
-      resources: {use: resources, title: Resources of the lag exporter, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
+      resources: {use: resources, title: Lag exporter resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}
   reassignment:
     type: object
     title: Partition reassignment
@@ -304,7 +304,7 @@ properties:
         form: {group: Network, level: advanced, showIf: {path: service.type, equals: LoadBalancer}}
       addresses:
         type: array
-        title: Addresses of the load balancers
+        title: Load balancer addresses
         description: Written by the portal. Each broker advertises its own.
         items:
           type: object

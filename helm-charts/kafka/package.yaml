@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Apache Kafka
-summary: The event log that connects applications.
+summary: Distributed event streaming platform.
 category: streaming
 rank: 40
 keywords: [kafka, events, streaming, messages, message queue, message broker, pubsub, log]
@@ -13,13 +13,13 @@ maintainer: Anywhere
 unmanaged:
   rotation: With the mechanism PLAIN, that of the main user restarts the brokers. The password between the brokers stays.
   growth: A Kafka that began as Small gets no dedicated controllers. Its first three brokers stay its controllers, of which it can lose one.
-  comparedRestore: Compacted topics are left out of the figure. Without backup.records, only the topics are counted.
+  comparedRestore: Compacted topics are not counted. Without backup.records, only the topics are counted.
 profile: server
 server: {holds: topics, member: broker}
 plans:
-  - {name: small, title: Small, summary: "One broker: a quarter of a core, 768 MiB of memory, 5 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
-  - {name: standard, title: Standard, summary: "Three brokers, each half a core, 2 GiB of memory, 50 GiB of disk, and three controllers. Survives the loss of one of each.", values: plans/standard.yaml}
-  - {name: large, title: Large, summary: "Six brokers, each 2 cores, 8 GiB of memory, 500 GiB of disk, and five controllers. Survives the loss of one broker and two controllers.", values: plans/large.yaml}
+  - {name: small, title: Small, summary: "One broker: 0.25 cores, 768 MiB of memory, 5 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
+  - {name: standard, title: Standard, summary: "Three brokers, each 0.5 cores, 2 GiB of memory, 50 GiB of disk, and three controllers. Tolerates the loss of one of each.", values: plans/standard.yaml}
+  - {name: large, title: Large, summary: "Six brokers, each 2 cores, 8 GiB of memory, 500 GiB of disk, and five controllers. Tolerates the loss of one broker and two controllers.", values: plans/large.yaml}
 requires:
   kubernetes: ">=1.29.0-0"
   storage: true
@@ -38,8 +38,8 @@ requires:
       lists: [charts/common/files/jmx-exporter.txt]
 creates:
   - 1 StatefulSet of brokers, and one of controllers if they are dedicated
-  - 1 volume per pod, which is kept when the service is uninstalled
-  - 2 Services, one for clients and a headless one, which is kept when the service is uninstalled
+  - 1 volume per pod, which is retained when the service is uninstalled
+  - 2 Services, one for clients and a headless one, which is retained when the service is uninstalled
   - 2 Secrets, one with the passwords and one for applications to bind to, and one for each user you declare
   - 1 Job that creates the topics and users you declare
   - With metrics, 1 Deployment that exports the consumer lag
@@ -92,7 +92,7 @@ scaling:
 disruptions:
   - when: {path: replicas, equals: 1}
     to: {path: replicas, above: 1}
-    text: Writes pause while the first broker restarts, and there is no way back to one broker. Whatever the plan says, the first three brokers are also the controllers, of which it can lose one.
+    text: Writes pause while the first broker restarts, and you cannot return to one broker. Whatever the plan says, the first three brokers are also the controllers, of which it can lose one.
 guards:
   - path: replicas
     rule: no-decrease
@@ -142,7 +142,7 @@ upgrades:
     from: ">=4.2.0 <5.0.0"
     to: ">=4.2.0 <5.0.0"
     how: rolling
-    reason: The brokers restart one at a time. The weekly upkeep then raises the metadata version.
+    reason: The brokers restart one at a time. The weekly scheduled maintenance then raises the metadata version.
 procedures:
   - name: rebalance
     title: Rebalance partitions
@@ -201,7 +201,7 @@ carry:
 volumeBackups:
   - {when: {path: standby.follow, equals: true}, unsupported: A standby is backed up once it is promoted.}
   - when: {path: backup.records, equals: true}
-    note: Partitions are read one after the other, so a backup is not of one moment. Restored records get new offsets, and consumer groups follow them.
+    note: Partitions are read one after the other, so backups are not point-in-time consistent. Restored records get new offsets, and consumer groups follow them.
     hooks:
       script: backup/records.py
       image: docker.io/library/python:3.13-slim
@@ -237,16 +237,16 @@ role:
     leader: &controller
       is: leader
       pauseSeconds: 9
-      remedy: Bring the lost nodes back. The controllers elect a leader only while most of them are up.
+      remedy: Bring the lost nodes back. The controllers elect a leader only while a majority of them are up.
   - {component: server, spare: 1, pauseSeconds: 7, remedy: *brokers}
   - component: controller
     when: {path: controllers, above: 0}
     needs: majority
-    remedy: Bring the lost controllers back. Without most of them no broker can take over a partition.
+    remedy: Bring the lost controllers back. Without a majority of them, no partition leader can be elected.
     leader: *controller
 failover:
-  - {when: {path: replicas, above: 2}, mode: automatic, summary: "Other brokers take over, for topics with more than one replica."}
-  - {mode: none, summary: "One broker. With three, topics survive the loss of one.", fix: scale}
+  - {when: {path: replicas, above: 2}, mode: automatic, summary: "Other brokers become the leaders, for topics with more than one replica."}
+  - {mode: none, summary: "Single broker: a crash causes downtime. With three, topics tolerate the loss of one.", fix: scale}
 consoles:
   - name: kafka
     title: Kafka CLI
@@ -350,7 +350,7 @@ probe:
         said=$(kafka topics --create --if-not-exists --topic $topic --partitions 1 --config cleanup.policy=delete 2>&1) || fail "let $user create a topic"
         trap 'kafka topics --delete --topic $topic >/dev/null 2>&1' EXIT
         said=$(kafka console-producer --topic $topic --sync --command-property acks=all --command-property delivery.timeout.ms=20000 \
-          --max-block-ms 20000 --message-send-max-retries 100 <<<written 2>&1) || fail "take writes"
+          --max-block-ms 20000 --message-send-max-retries 100 <<<written 2>&1) || fail "accept writes"
         said=$(kafka console-consumer --topic $topic --partition 0 --offset earliest --max-messages 1 --timeout-ms 20000 2>&1)
         grep -qx written <<<"$said" || fail "return what was written"
         if [ -e /var/lib/kafka/data/replicating ] && kafka configs --describe --entity-type brokers --entity-default | grep -q ' min.insync.replicas=1 '; then

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: MariaDB
-summary: The relational database for MySQL's clients.
+summary: MySQL-compatible relational database.
 category: databases
 rank: 15
 keywords: [mysql, mariadb, sql, galera, relational, database, db, high availability]
@@ -30,10 +30,10 @@ server:
   type: mysql
   holds: databases
   unit: rows
-  note: A backup has all databases as of one moment. Users that were created by SQL are left out.
+  note: A backup is point-in-time consistent across all databases. Users that were created by SQL are left out.
 creates:
   - 1 StatefulSet with a pod for each server
-  - 1 volume per pod, which is kept when the service is uninstalled
+  - 1 volume per pod, which is retained when the service is uninstalled
   - 2 Services, one for the server that takes the writes and a headless one
   - 1 Secret with the passwords, and one for each user that applications bind to
   - 1 Job that applies the users and databases

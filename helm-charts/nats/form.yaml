@@ -6,7 +6,7 @@ properties:
     words: a version that this chart supports, such as 2.15.3
     examples: [2.15.3]
   replicas:
-    description: 1 for development, 3 to survive the loss of one.
+    description: 1 for development, 3 to tolerate the loss of one.
     enum: [1, 3]
     form: {immutable: true}
   settings:
@@ -21,6 +21,6 @@ properties:
         enum: [always, 1s, 10s, 2m]
         form: {group: Storage}
       writersPurge: {type: boolean, title: Writers may purge, description: "Users with write access may purge any stream. They need that to replace or delete an object. The portal turns it on for new services.", form: {group: Advanced}}
-      maxPayloadKiB: {type: integer, title: Largest message, description: A larger one is refused., minimum: 1, maximum: 8192, form: {group: Advanced, unit: KiB}}
-      maxConnections: {type: integer, title: Connections, description: The most that each server accepts., minimum: 10, maximum: 1000000, form: {group: Advanced}}
+      maxPayloadKiB: {type: integer, title: Maximum message size, description: Larger messages are refused., minimum: 1, maximum: 8192, form: {group: Advanced, unit: KiB}}
+      maxConnections: {type: integer, title: Connections, description: The maximum number of connections that each server accepts., minimum: 10, maximum: 1000000, form: {group: Advanced}}
   metrics: {use: exporterMetrics}

@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: NATS
-summary: Light messaging, with streams that last.
+summary: Lightweight messaging with persistent streams.
 category: streaming
 rank: 115
 keywords: [nats, jetstream, messages, message queue, message broker, pubsub, streaming, events]
@@ -11,12 +11,12 @@ links:
   - {title: Image, url: "https://hub.docker.com/_/nats"}
 maintainer: Anywhere
 unmanaged:
-  bindingLogins: Not built yet. Bound services share the main user.
-  comparedRestore: Messages that expire are left out of the figure.
-  rebuild: Not built yet. The portal does not replace the volume of a server.
+  bindingLogins: Not supported yet. Bound services share the main user.
+  comparedRestore: Messages that expire are not counted.
+  rebuild: Not supported yet. The portal does not replace the volume of a server.
   growth: One server and a cluster store streams differently, so Small cannot change to a bigger plan. Install Standard, and copy the streams with nats stream backup and restore.
   upkeep: Not needed. The server enforces the limits of its streams by itself.
-  failover: That holds for streams with three replicas.
+  failover: This applies to streams with three replicas.
   backups: Of streams in memory, only the settings are backed up.
 profile: server
 server:
@@ -38,8 +38,8 @@ role:
     pauseSeconds: 10
     remedy: Bring the lost servers back. A stream with three replicas needs two of them.
 failover:
-  - {when: {path: replicas, above: 2}, mode: automatic, summary: "Another server takes over, for streams with three replicas."}
-  - {mode: none, summary: "One server. For three, install the plan Standard."}
+  - {when: {path: replicas, above: 2}, mode: automatic, summary: "Another server becomes the leader, for streams with three replicas."}
+  - {mode: none, summary: "Single server: a crash causes downtime. For three servers, install the plan Standard."}
 consoles:
   - {name: nats, title: NATS CLI, summary: "A shell with an authenticated nats command: nats stream ls", container: tools, command: [sh, /settings/verbs.sh, console]}
 clients:

@@ -27,7 +27,7 @@ properties:
         buckets:
           type: array
           title: Buckets
-          description: Of the declared buckets. If omitted, those of the first user.
+          description: The declared buckets that the user may access. If omitted, those of the first user.
           minItems: 1
           uniqueItems: true
           items: {type: string}
@@ -148,9 +148,9 @@ properties:
         use: resources
         title: etcd resources
         properties:
-          cpu: {title: CPU of etcd, form: {level: advanced, showIf: {path: filer.replicas, above: 1}}}
-          memory: {title: Memory of etcd, description: "Request and limit of each. It holds the names of all objects. At least 128Mi.", form: {level: advanced, showIf: {path: filer.replicas, above: 1}}}
-          cpuLimit: {title: CPU limit of etcd, form: {showIf: {path: filer.replicas, above: 1}}}
+          cpu: {title: etcd CPU, form: {level: advanced, showIf: {path: filer.replicas, above: 1}}}
+          memory: {title: etcd memory, description: "Request and limit of each. It holds the names of all objects. At least 128Mi.", form: {level: advanced, showIf: {path: filer.replicas, above: 1}}}
+          cpuLimit: {title: etcd CPU limit, form: {showIf: {path: filer.replicas, above: 1}}}
       image: {use: otherImage}
   master:
     type: object

@@ -12,16 +12,16 @@ links:
 maintainer: Anywhere
 unmanaged:
   tls: Spark's drivers and executors use it. Other bundled packages that are bound to the store, and backups into it, use HTTP.
-  growth: While Small changes, requests fail until the new servers have started and have the metadata.
+  growth: During a change from the plan Small, requests fail until the new servers have started and have the metadata.
   backups: Earlier versions of objects, and the policies and lifecycle rules of buckets, are left out.
 plans:
-  - {name: small, title: Small, summary: "One server: a tenth of a core, 384 MiB of memory, 10 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
+  - {name: small, title: Small, summary: "One server: 0.1 cores, 384 MiB of memory, 10 GiB of disk. For development.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "Eleven small pods, 100 GiB of disk on each of three volume servers, two copies of every object. One machine may be lost.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "Four S3 servers, six volume servers with 1 TiB of disk each, two copies of every object. One machine may be lost.", values: plans/large.yaml}
 requires: {kubernetes: ">=1.29.0-0", storage: true}
 creates:
   - 1 StatefulSet with one pod; with volume servers 3 StatefulSets (masters, volume servers, filers) and 1 Deployment (S3)
-  - 1 volume for each pod of a StatefulSet, which is kept when the service is uninstalled
+  - 1 volume for each pod of a StatefulSet, which is retained when the service is uninstalled
   - 1 Service for clients, and a headless one for each StatefulSet
   - 1 Secret with all keys, and one for each user for applications to bind to
   - 1 Job that creates the buckets, PodDisruptionBudgets, NetworkPolicies and 1 ConfigMap
@@ -55,7 +55,7 @@ disruptions:
   - when: {path: filer.replicas, equals: 0}
     to: {path: filer.replicas, above: 0}
     needsRoom: true
-    text: "The objects move to the volume servers, with no way back. Requests fail until the new servers have started and have the metadata: some minutes, or hours for millions of objects."
+    text: "The objects move to the volume servers, and this cannot be undone. Requests fail until the new servers have started and have the metadata: some minutes, or hours for millions of objects."
 guards:
   - path: serverVersion
     rule: no-downgrade
@@ -69,7 +69,7 @@ guards:
     rule: no-decrease
     below: 1
     reason: A single server cannot read the objects of several.
-    way: Install under another name and copy the objects. If the new servers of a growth do not start, make room for them; until then, helm rollback brings the single server back.
+    way: Install under another name and copy the objects. If the new servers do not start after a change from one server to several, make room for them; until then, helm rollback brings the single server back.
   - path: filer.replicas
     rule: no-decrease
     reason: A single filer cannot read the metadata of three.
@@ -114,7 +114,7 @@ guards:
     way: Leave the storage class as it is.
   - path: fullnameOverride
     rule: no-change
-    reason: Under another name the data would not be found.
+    reason: A renamed service would not find its data.
     way: Install under the other name and copy the objects.
   - path: clusterDomain
     rule: no-change
@@ -198,11 +198,11 @@ role:
     when: {path: filer.replicas, above: 0}
     needs: majority
     pauseSeconds: 60
-    remedy: Bring the lost filers back. The metadata of an object needs most of them.
+    remedy: Bring the lost filers back. The metadata of an object needs a majority of them.
   - component: master
     when: {path: master.replicas, above: 0}
     needs: majority
-    leader: {is: leader, remedy: Bring the lost masters back. They elect a leader only while most of them are up.}
+    leader: {is: leader, remedy: Bring the lost masters back. They elect a leader only while a majority of them are up.}
 failover:
   - when: [{path: filer.replicas, equals: 3}, {path: master.replicas, equals: 3}, {path: replicas, above: 1}, {path: copies, equals: 2}, {path: volume.replicas, above: 2}]
     mode: automatic
@@ -286,7 +286,7 @@ probe:
         }
         if may Write; then
           echo written >"$folder/object"
-          expect "take writes to" 200 -T "$folder/object" -H "x-amz-content-sha256: $(sha256sum <"$folder/object" | cut -d' ' -f1)" "$at/$key"
+          expect "accept writes to" 200 -T "$folder/object" -H "x-amz-content-sha256: $(sha256sum <"$folder/object" | cut -d' ' -f1)" "$at/$key"
           # A bucket with versioning keeps what is deleted without its version.
           version=$(tr -d '\r' <"$folder/head" | grep -i '^x-amz-version-id:' | cut -d' ' -f2)
           read=$(! may Read || { expect "return an object of" 200 "$at/$key"; grep -qx written "$folder/answer" || echo "The object store returns other data than was written."; } 2>&1)
@@ -356,5 +356,5 @@ snippets:
       volumes:
         - {name: objects, secret: {secretName: "{service}-binding"}}
 notes: >-
-  Clients must use path-style addressing (http://host/bucket/key). The plans Standard and Large need three machines to survive the
+  Clients must use path-style addressing (http://host/bucket/key). The plans Standard and Large need three machines to tolerate the
   loss of one. Requests fail or wait for one to two minutes then, so let clients retry.

@@ -20,14 +20,14 @@ properties:
       from:
         type: string
         title: Previous version
-        description: Set by the guided upgrade. While it names 17, the data of 17 is kept as the way back.
+        description: Set by the guided upgrade. While it names 17, the data of 17 is retained for a rollback.
         pattern: ^(1[78]\.[0-9]{1,2})?$
         words: a version that this chart supports, such as 17.12
         form: {group: Basics, level: advanced, hidden: true}
   replicas:
     type: integer
     title: Servers
-    description: One primary; the others replicate from it, serve reads and take over when it fails. Replicas can be added and removed freely.
+    description: One primary; the others replicate from it, serve reads, and one of them is promoted when it fails. Replicas can be added and removed freely.
     minimum: 1
     maximum: 10
     form: {group: Basics}
@@ -102,7 +102,7 @@ properties:
       adminPassword:
         use: password
         title: Superuser password
-        description: Of the user postgres. Generated if empty. 8 to 128 letters, digits and symbols, without spaces, quotes and backslashes.
+        description: The password of the user postgres. Generated if empty. 8 to 128 letters, digits and symbols, without spaces, quotes and backslashes.
         form:
           group: Security
           widget: password
@@ -256,7 +256,7 @@ properties:
       enabled:
         type: boolean
         title: Backups to a bound object store
-        description: In place of the organization's backup storage. These backups are neither encrypted nor drilled.
+        description: In place of the organization's backup storage. These backups are not encrypted and get no test restores.
         form: {group: Storage, level: advanced, showIf: {path: backup.enabled, equals: true}}
       schedule:
         type: string
@@ -289,7 +289,7 @@ properties:
       processes:
         type: integer
         title: Backup processes
-        description: How many copy a base backup or restore it. Each needs about 40 MiB of backup.resources.memory.
+        description: The number of parallel processes for a base backup or a restore. Each needs about 40 MiB of backup.resources.memory.
         minimum: 1
         maximum: 32
       resources: {use: resources, title: Backup sidecar resources, properties: {cpu: {form: null}, memory: {form: null}, cpuLimit: {form: null}}}

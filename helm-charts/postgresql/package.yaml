@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: PostgreSQL
-summary: The general-purpose relational database.
+summary: Relational database with automatic failover.
 category: databases
 rank: 10
 keywords: [sql, postgres, pg, psql, relational, database, db, replication, high availability]
@@ -11,10 +11,10 @@ links:
   - {title: Image, url: "https://hub.docker.com/_/postgres"}
 maintainer: Anywhere
 unmanaged:
-  comparedRestore: A restore replays the archive to a moment, for which there is no exact count. pgBackRest verifies the checksums, and a drill counts the rows.
+  comparedRestore: A restore replays the archive to a point in time, for which there is no exact count. pgBackRest verifies the checksums, and a test restore counts the rows.
   upkeep: Not needed. The server vacuums and analyzes its tables by itself.
 plans:
-  - {name: small, title: Small, summary: "A tenth of a core, 256 MiB of memory, 5 GiB of disk. For trying things out and small applications.", values: plans/small.yaml, recommended: true}
+  - {name: small, title: Small, summary: "0.1 cores, 256 MiB of memory, 5 GiB of disk. For evaluation and small applications.", values: plans/small.yaml, recommended: true}
   - {name: standard, title: Standard, summary: "Three servers, each 1 core, 2 GiB of memory, 50 GiB of disk. Each commit is on two of them, so one can fail.", values: plans/standard.yaml}
   - {name: large, title: Large, summary: "Three servers, each 4 cores, 16 GiB of memory, 500 GiB of disk. Each commit is on two of them, so one can fail.", values: plans/large.yaml}
 requires:
@@ -23,11 +23,11 @@ requires:
   downloads:
     - when: [{path: replicas, above: 1}, {path: patroni.image.tag, equals: 3.13-slim}]
       path: patroni.index
-      text: Each new server fetches Patroni, and does not start without it. That holds for a restore too.
+      text: Each new server fetches Patroni, and does not start without it. This applies to a restore too.
       lists: [files/requirements.txt]
 creates:
   - 1 StatefulSet with a pod for each server
-  - 1 volume per pod, which is kept when the service is uninstalled
+  - 1 volume per pod, which is retained when the service is uninstalled
   - "3 Services: one for the primary, one for reads from all servers, and a headless one"
   - 2 Secrets, one with the passwords and one for applications to bind to
   - With additional users, databases or extensions, 1 Job that creates them, and a Secret for each user
@@ -74,23 +74,23 @@ guards:
     way: Install with the other storage class under another name and copy the data.
   - path: fullnameOverride
     rule: no-change
-    reason: Under another name the data would not be found.
+    reason: A renamed service would not find its data.
     way: Install under the other name and copy the data.
   - path: clusterDomain
     rule: no-change
-    reason: Clients know the server by its current address.
+    reason: Clients connect to the server's current address.
     way: Install again with the other domain and copy the data.
 upgrades:
   - path: serverVersion
     from: ">=17.0 <18.0"
     to: ">=17.0 <18.0"
     how: rolling
-    reason: Servers restart one at a time. The primary hands over to a replica before it restarts.
+    reason: Servers restart one at a time. The primary switches over to a replica before it restarts.
   - path: serverVersion
     from: ">=18.0 <19.0"
     to: ">=18.0 <19.0"
     how: rolling
-    reason: Servers restart one at a time. The primary hands over to a replica before it restarts.
+    reason: Servers restart one at a time. The primary switches over to a replica before it restarts.
   - path: serverVersion
     from: "<18.0"
     to: ">=18.0 <19.0"
@@ -100,7 +100,7 @@ upgrades:
       summary: >-
         pg_upgrade converts a copy of the data, and the database is unavailable meanwhile. Address and passwords stay. Of several
         servers, server 0 then runs alone, without failover, until the others have copied its data, and restarts once more.
-      loses: Everything that was written since the upgrade is lost. The data returns to the moment at which 17 stopped.
+      loses: Everything that was written since the upgrade is lost. The data is rolled back to the time at which 17 stopped.
       previous: upgrade.from
       set: {primary: 0}
       during: {replicas: 1, synchronous.replicas: 0}
@@ -121,14 +121,14 @@ procedures:
       - {title: List the backups, pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/backup.sh, list], timeoutSeconds: 300}
   - name: test-failover
     title: Test failover
-    summary: Stops the primary, lets a replica take over, and measures how long writes pause. The former primary comes back as a replica.
+    summary: Stops the primary, fails over to a replica, and measures how long writes pause. The former primary comes back as a replica.
     showIf: {path: replicas, above: 1}
     danger: Connections to the primary are closed, and writes pause for a few seconds. No acknowledged commit is lost, but unlogged tables are emptied.
     steps:
       - {title: Replace the primary, pods: one, component: server, container: postgresql, command: [bash, /etc/postgresql/conf/node.sh, test-failover], timeoutSeconds: 330}
   - name: promote
     title: Promote without the former primary
-    summary: For when no replica takes over by itself, because it may lack commits. Promotes the one that is furthest ahead.
+    summary: Promotes the replica that is furthest ahead. Use it when there is no automatic failover because the replicas may lack commits.
     showIf: {path: replicas, above: 1}
     danger: Commits that only unavailable servers have are lost, even acknowledged ones. Use it only if these servers will not come back.
     steps:
@@ -173,7 +173,7 @@ reports:
     columns: [{title: Name}, {title: Owner}, {title: Size, kind: bytes}, {title: Sessions, kind: number}]
   - name: statements
     title: Top statements
-    summary: What took the most time on the primary since it was started.
+    summary: The statements that took the most time on the primary since it was started.
     command: [bash, /etc/postgresql/conf/report.sh, statements]
     columns:
       - {title: Statement, kind: statement}
@@ -190,7 +190,7 @@ reports:
     columns: [{title: Statement, kind: statement}, {title: User}, {title: Database}, {title: State}, {title: For, kind: seconds}, {title: TLS}]
   - name: locks
     title: Locks
-    summary: Who keeps others waiting. Cancel stops the one that holds the lock.
+    summary: Sessions that block other sessions. Cancel stops the one that holds the lock.
     command: [bash, /etc/postgresql/conf/report.sh, locks]
     cancel: *cancel
     columns: [{title: Holds the lock, kind: statement}, {title: User}, {title: State}, {title: Waits, kind: statement}, {title: For, kind: seconds}]
@@ -209,7 +209,7 @@ carry:
     - {name: unlogged, lostBy: [restore, promotion], blocks: [move], text: Unlogged tables are empty afterwards.}
     - name: unlogged
       lostBy: [switchover]
-      text: Unlogged tables are empty once a replica takes over, or one server becomes several. To keep their rows, run ALTER TABLE … SET LOGGED first.
+      text: Unlogged tables are empty after a failover, or when one server becomes several. To keep their rows, run ALTER TABLE … SET LOGGED first.
     - {name: slot, lostBy: [restore, promotion, upgrade], blocks: [move], text: Logical replication slots are not copied.}
     - name: setting
       lostBy: [restore, promotion]
@@ -295,15 +295,15 @@ role:
 failover:
   - when: [{path: replicas, above: 2}, {path: synchronous.replicas, above: 0}]
     mode: automatic
-    summary: A replica takes over within about 30 seconds, with every acknowledged commit.
+    summary: A replica is promoted within about 30 seconds, with every acknowledged commit.
   - when: [{path: replicas, above: 1}, {path: synchronous.replicas, above: 0}]
     mode: manual
-    summary: "Writes wait while either of the two servers is away, because each commit needs both. A third server lets them go on."
+    summary: "Writes wait while either of the two servers is down, because each commit needs both. With a third server they continue."
     fix: scale
   - when: {path: replicas, above: 1}
     mode: automatic
-    summary: A replica takes over within about 30 seconds. Without synchronous replicas, the latest commits may be lost.
-  - {mode: none, summary: "One server. With replicas, one of them takes over when it fails.", fix: scale}
+    summary: A replica is promoted within about 30 seconds. Without synchronous replicas, the latest commits may be lost.
+  - {mode: none, summary: "Single server: a crash causes downtime. Add replicas for automatic failover.", fix: scale}
 consoles:
   - name: psql
     title: psql
@@ -384,13 +384,13 @@ probe:
           :
         # A write would make an idle server begin a segment of WAL every minute. If that finds no space, the server stops.
         elif [ -n "${REPEATED:-}" ] || is_nearly_full; then
-          sql "take writes" "SELECT current_setting('transaction_read_only') = 'off'
+          sql "accept writes" "SELECT current_setting('transaction_read_only') = 'off'
             AND (current_setting('synchronous_standby_names') = '' OR EXISTS (SELECT FROM pg_stat_replication))"
           [ "$said" = t ] || { echo "PostgreSQL is read-only, or lacks its synchronous replica." >&2; exit 1; }
           # These rows spill into a temporary file on the primary's volume, which needs no WAL.
-          ! is_nearly_full || sql "take writes" "SET work_mem = '64kB'; SELECT count(*) FROM generate_series(1, 10000)"
+          ! is_nearly_full || sql "accept writes" "SET work_mem = '64kB'; SELECT count(*) FROM generate_series(1, 10000)"
         else
-          sql "take writes" "CREATE TEMPORARY TABLE anywhere_probe ON COMMIT DROP AS SELECT 1; SELECT * FROM pg_temp.anywhere_probe"
+          sql "accept writes" "CREATE TEMPORARY TABLE anywhere_probe ON COMMIT DROP AS SELECT 1; SELECT * FROM pg_temp.anywhere_probe"
         fi
         [ ! -e /etc/postgresql/conf/pgbouncer.ini ] || PGPORT=6432 sql "answer through the pooler" "SELECT 1"
 binding: {secret: "{fullname}-binding", type: postgresql}

@@ -6,7 +6,7 @@ properties:
     words: a version that this chart supports, such as 4.3.8
     examples: [4.3.8]
   replicas:
-    description: 1 for development, 3 to survive the loss of one. Servers can be added but not removed.
+    description: 1 for development, 3 to tolerate the loss of one. Servers can be added but not removed.
     enum: [1, 3, 5, 7]
   settings:
     type: object

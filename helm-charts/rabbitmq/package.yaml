@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: RabbitMQ
-summary: The message broker for queues of work.
+summary: Message broker for task queues.
 category: streaming
 rank: 45
 keywords: [rabbitmq, amqp, queue, message queue, broker, messaging, tasks, high availability]
@@ -11,10 +11,10 @@ links:
   - {title: Image, url: "https://hub.docker.com/_/rabbitmq"}
 maintainer: Anywhere
 unmanaged:
-  bindingLogins: Not built yet. Bound services share the main user.
-  rebuild: Not built yet. The portal does not replace the volume of a server.
-  backups: They hold the definitions, and no messages.
-  failover: That holds for quorum queues and streams.
+  bindingLogins: Not supported yet. Bound services share the main user.
+  rebuild: Not supported yet. The portal does not replace the volume of a server.
+  backups: Backups hold the definitions, but no messages.
+  failover: This applies to quorum queues and streams.
 requires:
   kubernetes: ">=1.29.0-0"
   storage: true
@@ -71,7 +71,7 @@ role:
   - component: server
     needs: majority
     pauseSeconds: 10
-    remedy: Bring the lost servers back. A message is confirmed once most of its queue's servers have it.
+    remedy: Bring the lost servers back. A message is confirmed once a majority of its queue's servers have it.
 failover:
   - {when: {path: replicas, above: 2}, mode: automatic, summary: Quorum queues elect another leader. Clients of the lost server have to reconnect.}
   - {mode: none, summary: "With fewer than three servers, the loss of one interrupts the service.", fix: scale}

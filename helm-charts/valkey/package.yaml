@@ -1,6 +1,6 @@
 apiVersion: anywhere/v1
 title: Valkey
-summary: A Redis-compatible cache and key-value store.
+summary: Redis-compatible cache and key-value store.
 category: caches
 rank: 30
 keywords: [cache, redis, key-value, key value, kv, nosql, queue, message broker, pubsub, session, sentinel, high availability, cluster, sharding]
@@ -11,8 +11,8 @@ links:
   - {title: Image, url: "https://hub.docker.com/r/valkey/valkey"}
 maintainer: Anywhere
 unmanaged:
-  bindingLogins: Not built yet. Bound services share the main user.
-  comparedRestore: Only with the plan Cluster. The others back up the server's log of commands, for which there is no exact count. Its checksums are verified, and a drill counts the keys.
+  bindingLogins: Not supported yet. Bound services share the main user.
+  comparedRestore: Only with the plan Cluster. The others back up the server's log of commands, for which there is no exact count. Its checksums are verified, and a test restore counts the keys.
   growth: Cluster distributes the keys differently, so it has to be chosen at the install.
   upkeep: Not needed. The server expires keys and rewrites its files by itself.
   rotation: The servers' internal passwords stay.
@@ -27,13 +27,13 @@ requires:
 profile: server
 server: {type: redis, holds: keys}
 plans:
-  - {name: small, title: Small, summary: "One server: a twentieth of a core, 128 MiB of memory, 1 GiB of disk. A cache or queue for a small application.", values: plans/small.yaml, recommended: true}
-  - {name: standard, title: Standard, summary: "A primary and two replicas, each half a core, 2 GiB of memory, 8 GiB of disk. Survives the loss of one server.", values: plans/standard.yaml}
-  - {name: large, title: Large, summary: "A primary and two replicas, each 2 cores, 16 GiB of memory, 64 GiB of disk. Survives the loss of one server.", values: plans/large.yaml}
+  - {name: small, title: Small, summary: "One server: 0.05 cores, 128 MiB of memory, 1 GiB of disk. A cache or queue for a small application.", values: plans/small.yaml, recommended: true}
+  - {name: standard, title: Standard, summary: "A primary and two replicas, each 0.5 cores, 2 GiB of memory, 8 GiB of disk. Tolerates the loss of one server.", values: plans/standard.yaml}
+  - {name: large, title: Large, summary: "A primary and two replicas, each 2 cores, 16 GiB of memory, 64 GiB of disk. Tolerates the loss of one server.", values: plans/large.yaml}
   - {name: cluster, title: Cluster, summary: "Three primaries that share the keys, each with a replica: six servers, each a core, 4 GiB of memory, 16 GiB of disk. For clients that support the cluster protocol.", values: plans/cluster.yaml}
 creates:
   - 1 StatefulSet with a pod for each server; with three or more servers, each pod has a sentinel too; in a cluster, a small watcher
-  - 1 volume for each server, which is kept when the service is uninstalled
+  - 1 volume for each server, which is retained when the service is uninstalled
   - 2 Services, one for clients and a headless one; with three or more servers also one for reads and one for the sentinels
   - 2 Secrets, one with the passwords and one for applications to bind to, and one more for each additional user
   - With three or more servers outside cluster mode, 1 Deployment with two proxies that route clients to the primary
@@ -107,7 +107,7 @@ guards:
     way: Install with a smaller volume under another name and copy the keys.
   - path: clusterDomain
     rule: no-change
-    reason: Clients know the servers by their current addresses.
+    reason: Clients connect to the servers' current addresses.
     way: Install again with the other domain and copy the keys.
 upgrades:
   - path: serverVersion
@@ -156,7 +156,7 @@ procedures:
       - {title: "Restore the keys saved on {pod}", pods: each, component: server, container: valkey, command: [sh, /settings/restore.sh], timeoutSeconds: 86400}
 volumeBackups:
   - when: {path: cluster.enabled, equals: true}
-    note: Keys are read while the cluster runs, so a backup is not of one moment. Functions are not backed up.
+    note: Keys are read while the cluster runs, so backups are not point-in-time consistent. Functions are not backed up.
     hooks:
       script: backup/hooks.py
       image: docker.io/library/python:3.13-slim
@@ -245,7 +245,7 @@ role:
       is: primary
       per: {path: cluster.copies, plus: 1}
       pauseSeconds: 9
-      remedy: Bring the lost servers back. A replica takes over only while most of the primaries are up.
+      remedy: Bring the lost servers back. A replica is promoted only while a majority of the primaries are up.
   - component: server
     when: {path: replicas, above: 1}
     needs: {path: settings.replicasToWrite, plus: 1}
@@ -253,16 +253,16 @@ role:
     leader:
       is: primary
       pauseSeconds: 7
-      remedy: Bring the lost servers back. The sentinels promote a replica only while most of them are up.
+      remedy: Bring the lost servers back. The sentinels promote a replica only while a majority of them are up.
   - {component: server}
   - {component: proxy, workload: "{fullname}-proxy", when: {path: replicas, above: 1}}
 failover:
   - when: [{path: cluster.enabled, equals: true}, {path: cluster.copies, above: 0}]
     mode: automatic
-    summary: A replica takes over the shard of a lost primary.
+    summary: A replica is promoted when the primary of its shard is lost.
   - {when: {path: cluster.enabled, equals: true}, mode: none, summary: The shards have no replicas.}
   - {when: {path: replicas, above: 2}, mode: automatic, summary: The sentinels promote a replica when the primary is lost.}
-  - {mode: none, summary: "One server. With three, a replica takes over automatically.", fix: scale}
+  - {mode: none, summary: "Single server: a crash causes downtime. With three, failover is automatic.", fix: scale}
 consoles:
   - name: valkey-cli
     title: valkey-cli
@@ -312,7 +312,7 @@ probe:
           case $said in *"OOM command"* | *"max number of clients"*) exit 75 ;; esac
           exit 1
         }
-        expect "take writes from $user" OK SET "$key" written EX 30
+        expect "accept writes from $user" OK SET "$key" written EX 30
         expect "return what was written" written GETDEL "$key"
       - "{values.auth.username}"
       - "{release}.{namespace}.svc.{values.clusterDomain}"

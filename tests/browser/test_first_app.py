@@ -119,7 +119,7 @@ def test_the_autoscaler_of_a_chart_is_in_the_form_only_where_it_is_on(sit: Calla
     page = sit().open(f"/o/{api.organization('one-control')}/catalogue/webapp/install")
     open_advanced(page)
     page.locator("summary", has_text="Size").click()
-    switch = page.get_by_label("Scaling by load")
+    switch = page.get_by_label("Autoscaling")
     expect(page.get_by_label("Replicas", exact=True)).to_be_visible()
     expect(switch).to_have_count(0)
     page.get_by_role("radio", name="Large").check()

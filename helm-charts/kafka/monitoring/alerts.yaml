@@ -28,7 +28,7 @@ alerts:
     for: 30m
     severity: warning
     summary: A consumer group is more than 1000 records behind, and has fallen further behind for 30 minutes.
-    help: The report Consumer lag names it. Start its consumers, or add some. Delete a group that is no longer used.
+    help: The Consumer lag report shows which one. Start its consumers, or add some. Delete a group that is no longer used.
   - name: KafkaDiskFull
     expression: max(1 - kubelet_volume_stats_available_bytes{namespace="$namespace", persistentvolumeclaim=~"data-$release-(controller-)?[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="$namespace", persistentvolumeclaim=~"data-$release-(controller-)?[0-9]+"}) > 0.85
     for: 10m

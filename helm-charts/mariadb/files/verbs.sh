@@ -36,7 +36,7 @@ sql() { as_admin mariadb "${batch[@]}" "$@"; }
 wait_for_writer() {
   local answer
   until answer=$(sql -e "SELECT @@read_only" 2>&1) && [ "$answer" = 0 ]; do
-    [ $SECONDS -lt 600 ] || stop "No server takes writes: $answer"
+    [ $SECONDS -lt 600 ] || stop "No server accepts writes: $answer"
     sleep 0.5
   done
 }

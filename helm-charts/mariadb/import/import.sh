@@ -36,7 +36,7 @@ check() {
   [[ ${SOURCE_SSLMODE:-} != require* || $(theirs -e "SHOW STATUS LIKE 'Ssl_cipher'" | cut -f2) ]] || stop "The source does not offer TLS."
   echo "note: The source is $version, with $count tables and $((bytes / 1048576)) MiB."
   [ $((bytes + bytes / 4 + 536870912)) -le "$DISK_BYTES" ] || stop "That does not fit into the volume. Raise persistence.size."
-  [ "$others" = 0 ] || echo "warning: $others tables are not InnoDB, so a copy of them is not of one moment while clients write."
+  [ "$others" = 0 ] || echo "warning: $others tables are not InnoDB, so a copy of them is not point-in-time consistent while clients write."
   theirs -e "SELECT DISTINCT collation_name FROM information_schema.columns WHERE table_schema = DATABASE() AND collation_name IS NOT NULL" | sort >"$work/used"
   found=$(own -e "SELECT full_collation_name FROM information_schema.collation_character_set_applicability" | sort | comm -13 - "$work/used" |
     sed '/^utf8_/d' | paste -sd' ')

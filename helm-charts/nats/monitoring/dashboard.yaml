@@ -1,6 +1,6 @@
 # Generated from metrics.yaml.
 panels:
-- title: Servers that answer
+- title: Available servers
   kind: stat
   unit: count
   queries:

@@ -46,7 +46,7 @@ slow bash $settings/major.sh select_data
 
 touch "$VOLUME/fence.conf" || true  # PostgreSQL would log a missing file at each reload
 ln -sf "$VOLUME/fence.conf" $socket/fence.conf
-[ ! -s "$VOLUME/fence.conf" ] || say "clients are refused, because a standby has taken over. To admit them again: bash $settings/standby.sh unfence"
+[ ! -s "$VOLUME/fence.conf" ] || say "clients are refused, because a standby was promoted. To admit them again: bash $settings/standby.sh unfence"
 
 # A stale lock file from a killed server: its PID belongs to a container that no longer exists.
 rm -f "$PGDATA/postmaster.pid"

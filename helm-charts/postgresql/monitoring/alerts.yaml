@@ -4,13 +4,13 @@ alerts:
     for: 2m
     severity: critical
     summary: A server does not respond.
-    help: Check the log of its pod. With several servers, a replica takes over from a primary by itself.
+    help: Check the log of its pod. With several servers, a failed primary is replaced by a replica automatically.
   - name: PostgreSQLNoPrimary
     expression: sum(1 - pg_replication_is_replica{namespace="$namespace", pod=~"$release-[0-9]+"}) != 1
     for: 1m
     severity: critical
     summary: There is not exactly one primary.
-    help: Without a primary, writes are rejected; the servers' logs say why none takes over. If the missing servers will not come back, run the procedure Promote.
+    help: Without a primary, writes are rejected; the servers' logs say why no replica is promoted. If the missing servers will not come back, run the procedure Promote.
   - name: PostgreSQLReplicaBehind
     expression: max(pg_replication_lag_seconds{namespace="$namespace", pod=~"$release-[0-9]+"}) > 300
     for: 5m

@@ -13,7 +13,7 @@ alerts:
     for: 10m
     severity: critical
     summary: A server of the cluster has been unreachable for ten minutes.
-    help: Queues work while most of their servers are up. Look at the pods that are not ready.
+    help: Queues work while a majority of their servers are up. Check the pods that are not ready.
   - name: RabbitMQMemoryAlarm
     expression: max(rabbitmq_alarms_memory_used_watermark{$pods}) > 0
     for: 1m

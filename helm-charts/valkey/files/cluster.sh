@@ -462,7 +462,7 @@ case $1 in
 
   # In each shard another server becomes the primary.
   switch)
-    if [ "$COPIES" = 0 ]; then say "The primaries have no replicas that could take over."; exit 1; fi
+    if [ "$COPIES" = 0 ]; then say "The primaries have no replicas that could be promoted."; exit 1; fi
     alone
     gather "$(nodes)"
     for number in $(survey "$(nodes)" | awk '$4 != "-" && !($4 in seen) {seen[$4] = 1; print $1}'); do take_over "$(server "$number")"; done

@@ -16,13 +16,13 @@ alerts:
     for: 1m
     severity: critical
     summary: A shard of the cluster has no server, and its keys are refused.
-    help: Its primary is unavailable and no replica took over. Check the pods that are not ready; one that comes back with its volume serves its keys again.
+    help: Its primary is unavailable and no replica was promoted. Check the pods that are not ready; one that comes back with its volume serves its keys again.
   - name: ValkeyReplicaWithoutPrimary
     expression: min(redis_master_link_up{namespace="$namespace", pod=~"$release-[0-9]+"}) < 1
     for: 5m
     severity: warning
     summary: A replica is not receiving data from the primary.
-    help: It cannot take over with the latest data. Check its log; a full sync that fails repeatedly needs more memory, or a larger client-output-buffer-limit in settings.extra.
+    help: It would lack the latest data after a failover. Check its log; a full sync that fails repeatedly needs more memory, or a larger client-output-buffer-limit in settings.extra.
   - name: ValkeyMemoryFull
     expression: max(redis_memory_used_bytes{namespace="$namespace", pod=~"$release-[0-9]+"} / (redis_memory_max_bytes{namespace="$namespace", pod=~"$release-[0-9]+"} > 0)) > 0.9
     for: 10m

@@ -49,8 +49,8 @@ def _alerts(prefix: str, named: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
         "expression": f"min({_series(named.get('up', 'up'))}) == 0",
         "for": "2m",
         "severity": "critical",
-        "summary": "A server has not answered for two minutes.",
-        "help": "Look at the pods that are not ready, and at their logs.",
+        "summary": "A server has not responded for two minutes.",
+        "help": "Check the pods that are not ready, and their logs.",
     }
     if "maxConnections" in named and "connections" in named:
         yield {
@@ -73,7 +73,7 @@ def _alerts(prefix: str, named: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
 
 def _panels(named: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
     answering = {"label": "servers", "expression": f"sum({_series(named.get('up', 'up'))})"}
-    yield {"title": "Servers that answer", "kind": "stat", "unit": "count", "queries": [answering]}
+    yield {"title": "Available servers", "kind": "stat", "unit": "count", "queries": [answering]}
     connections = {"Connections": named["connections"]} if "connections" in named else {}
     for key, (kind, unit, is_counter) in PANELS.items():
         for title, metrics in ((connections if key == "counts" else {}) | named.get(key, {})).items():

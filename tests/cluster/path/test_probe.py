@@ -28,14 +28,14 @@ NATS = "cd /binding; NATS_USER=$(cat username) NATS_PASSWORD=$(cat password) nat
 RING = "ALTER KEYSPACE app WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};"
 # package: values, shell, a command that breaks it, and the probe's words
 FAULTS = {
-    "valkey": (SMALL, "sh", VALKEY + "min-replicas-to-write 5", "does not take writes from default: NOREPLICAS"),
+    "valkey": (SMALL, "sh", VALKEY + "min-replicas-to-write 5", "does not accept writes from default: NOREPLICAS"),
     "object-store": (
         {**SMALL, "buckets": [{"name": "data", "versioning": True}]},
         "sh",
         "echo s3.bucket.delete -name data | weed shell -master=127.0.0.1:9333",
-        "does not take writes to the bucket data: 40",
+        "does not accept writes to the bucket data: 40",
     ),
-    "kafka": (SMALL, "bash", KAFKA + "--add-config message.max.bytes=10", "does not take writes: The request included"),
+    "kafka": (SMALL, "bash", KAFKA + "--add-config message.max.bytes=10", "does not accept writes: The request"),
     "cassandra": (CHEAP, "bash", f'bash /settings/ask.sh admin "$POD_IP" <<<"{RING}"', "Cannot achieve consistency"),
     "mariadb": (SMALL, "bash", MARIADB + "-e 'ALTER USER app ACCOUNT LOCK'", "this account is locked"),
     "nats": (SMALL, "sh", NATS + "stream seal anywhere-probe --force", "does not store a message"),
@@ -111,7 +111,7 @@ def test_a_read_only_database_has_failed_until_it_takes_writes_again(aw, kubectl
     set_read_only("on")
     health = noticed(aw, kubectl, name)
     words = aw.json("services", "probe", name, code=1)["error"]["detail"]
-    assert "does not take writes" in words and "read-only transaction" in words
+    assert "does not accept writes" in words and "read-only transaction" in words
     assert (health["verdict"], health["reason"]) == ("failed", words)
     assert "read-only transaction" in aw.json("services", "test", name, code=1)["error"]["detail"]
     set_read_only("off")

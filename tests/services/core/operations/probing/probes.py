@@ -7,7 +7,7 @@ from typing import Any
 from practice.simulated import STDERR, SimulatedResult
 from tests.services.core.operations.conftest import World
 
-READ_ONLY = "Store does not take writes: it is read-only"
+READ_ONLY = "Store does not accept writes: it is read-only"
 
 
 def declare(world: World, **definition: Any) -> None:

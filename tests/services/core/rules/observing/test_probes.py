@@ -39,12 +39,12 @@ def test_a_short_body_is_quoted_and_a_page_is_not():
 @pytest.mark.parametrize(
     ("words", "wanted"),
     [
-        ("Valkey does not take writes from default: no reply within 8 seconds", True),
+        ("Valkey does not accept writes from default: no reply within 8 seconds", True),
         ("PostgreSQL does not admit app: no reply within 10 seconds", True),
         ('psql: error: connection to server at "db" (10.0.0.1), port 5432 failed: Connection refused', True),
         ("Could not connect to Valkey at db:6379: Try again", True),
         ("curl: (7) Failed to connect to db port 8333 after 1 ms", True),
-        ("Valkey does not take writes from default: NOREPLICAS Not enough good replicas to write.", False),
+        ("Valkey does not accept writes from default: NOREPLICAS Not enough good replicas to write.", False),
         ('connection to server at "db" failed: FATAL:  password authentication failed for user "app"', False),
     ],
 )
