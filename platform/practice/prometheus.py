@@ -102,9 +102,10 @@ def _groups(expression: str, subjects: list[_Subject]) -> dict[tuple[tuple[str, 
     found = _BY.search(expression)
     by = [name for name in map(str.strip, found[1].split(",")) if name not in ("", "le")] if found else []
     groups: dict[tuple[tuple[str, str], ...], list[_Subject]] = {}
+    labels = _labels(expression)
     for one in subjects:
         version = _VERSION.search(one.name)
-        known = _labels(expression) | {
+        known = labels | {
             one.label: one.name,
             "namespace": one.namespace,
             "version": version[1] if version else "1",

@@ -22,11 +22,14 @@ from anywhere.cli.lib.rate_limits import PatientClient
 
 TIMEOUT = httpx.Timeout(30, connect=10)
 EDIT_ATTEMPTS = 3
+CHANGE_ATTEMPTS = 5
 QUIET_ATTEMPTS = 4  # failed attempts before the user is told about the wait
 SILENT_SECONDS = 15.0  # after which an event stream counts as broken
 SILENT_CLUSTER_SECONDS = 75.0  # longer than the portal waits for a cluster, so that its error arrives
 _ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 UNAVAILABLE = (502, 503, 504)  # returned by a proxy or the portal during startup
+
+Edits = list[dict[str, Any]]  # what has changed a service, as the portal lists it in a refusal
 
 
 def package_address(package: str) -> str:
@@ -185,20 +188,24 @@ class Client:
         """Return the JSON of a POST."""
         return self.call("POST", path, body if body is not None else {}, seen=seen)
 
+    def change(self, method: str, path: str, body: Any, seen: int | None, collides: Callable[[Edits], bool]) -> Any:
+        """Return the JSON of a change to the generation `seen`, sent again after other edits that do not collide."""
+        for _ in range(CHANGE_ATTEMPTS - 1):
+            try:
+                return self.call(method, path, body, seen=seen)
+            except CliError as refused:
+                edits = refused.problem.get("edits") if refused.problem.get("code") == errors.SERVICE_CHANGED else None
+                if not edits or any(not edit["changes"] for edit in edits) or collides(edits):
+                    raise
+                seen = refused.problem["generation"]
+        return self.call(method, path, body, seen=seen)
+
     def uninstall(self, address: str, body: Any, seen: int | None) -> Any:
         """Request an uninstall and return the operation; refused if a person has changed its subject since `seen`.
 
         The portal changes values on its own, as when it deletes the user of a service that was just uninstalled.
         """
-        for _ in range(EDIT_ATTEMPTS - 1):
-            try:
-                return self.post(f"{address}uninstall/", body, seen)
-            except CliError as refused:
-                edits = refused.problem.get("edits") if refused.problem.get("code") == errors.SERVICE_CHANGED else None
-                if not edits or any(edit["by"] or not edit["changes"] for edit in edits):
-                    raise
-                seen = refused.problem["generation"]
-        return self.post(f"{address}uninstall/", body, seen)
+        return self.change("POST", f"{address}uninstall/", body, seen, lambda edits: any(one["by"] for one in edits))
 
     def upload(self, path: str, archive: bytes) -> Any:
         """Return the JSON of a POST of an archive, which may be larger than a JSON body."""

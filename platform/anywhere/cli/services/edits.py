@@ -10,38 +10,22 @@ import typer
 from rich.text import Text
 
 from anywhere.cli.lib import output, prices
-from anywhere.cli.lib.client import Client
-from anywhere.cli.lib.errors import DONE, REFUSED, SERVICE_CHANGED, CliError, quoted
-
-ATTEMPTS = 5
+from anywhere.cli.lib.client import Client, Edits
+from anywhere.cli.lib.errors import DONE, REFUSED, quoted
 
 
 def patch(client: Client, service: dict[str, Any], body: dict[str, Any]) -> Any:
     """Patch a service and return the operation. Concurrent changes are kept; a change to the same value conflicts."""
     seen = service["desired"]["generation"]
-    for attempt in range(1, ATTEMPTS + 1):
-        try:
-            return client.call("PATCH", f"services/{service['id']}/", body, seen=seen)
-        except CliError as refused:
-            problem = refused.problem
-            if problem.get("code") != SERVICE_CHANGED or attempt == ATTEMPTS or _collides(problem["edits"], body):
-                raise
-            seen = problem["generation"]
-    raise AssertionError("unreachable")
+    return client.change("PATCH", f"services/{service['id']}/", body, seen, lambda edits: _collides(edits, body))
 
 
-def _collides(edits: list[dict[str, Any]], body: Mapping[str, Any]) -> bool:
-    """Return whether any edit overlaps the body's changes; an edit that lists no changes counts as overlapping."""
+def _collides(edits: Edits, body: Mapping[str, Any]) -> bool:
+    """Return whether any edit overlaps the body's changes."""
     own = {("value", path) for path in _paths(body.get("values") or {})}
     own |= {(what, "") for what in ("plan", "version") if body.get(what)}
-    for edit in edits:
-        if not edit["changes"]:
-            return True
-        for change in edit["changes"]:
-            foreign = change["path"]
-            if any(what == change["what"] and _overlaps(path, foreign) for what, path in own):
-                return True
-    return not edits
+    changes = [change for edit in edits for change in edit["changes"]]
+    return any(what == change["what"] and _overlaps(path, change["path"]) for change in changes for what, path in own)
 
 
 def _overlaps(one: str, other: str) -> bool:
