@@ -20,7 +20,16 @@ from scripts.release_report import FAILED, NOT_RUN, PASSED, AreaResult
 from scripts.runner import PYTEST, RESULTS, ROOT, Check, Outcome
 from scripts.suite_setup import Needs, SetupFailed
 
-SOURCES = (".", f":!{release_report.FILE}", ":!helm-charts/*/conformance.json")  # all but what a run writes
+RECORDS = (  # what a run writes, and the pages that state its results
+    release_report.FILE,
+    "helm-charts/*/conformance.json",
+    "tests/bench/recorded.yaml",
+    "docs/reference/measurements.md",
+    "docs/reference/limits.md",
+    "CHANGELOG.md",
+    "README.md",
+)
+SOURCES = (".", *(f":!{path}" for path in RECORDS))
 SKIPPED = "skipped"
 SHORTENING = ("SHORT", "STEPS")  # variables with which conformance and soak tests can check less
 OPTIONS = ("-vv", "--instafail", "--no-skips", "--durations=20", "-o", "junit_logging=system-out")
@@ -92,7 +101,7 @@ def run_parts(root: Path, area: str, needs: Needs, logs: Path, environment: Mapp
 
 def run_area(root: Path, area: str, needs: Mapping[str, Needs]) -> AreaResult:
     """Run an area's tests, on a new cluster if they need one, so that no earlier failure can affect them."""
-    head = git(root, "rev-parse", "--short=8", "HEAD").stdout.strip()
+    head = git(root, "log", "-1", "--format=%H", "--", *SOURCES).stdout[:8]  # a commit of results is no new code
     dirty = f"{head}-dirty"
     commit = head if has_code_of(root, head) else dirty
     logs = root / RESULTS.name / commit / area

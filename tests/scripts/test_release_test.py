@@ -55,6 +55,16 @@ def test_it_goes_on_after_a_failure_and_does_not_try_it_again(checkout):
     assert "has failed" not in (checkout.root / release_report.FILE).read_text()
 
 
+def test_areas_name_one_commit_although_results_are_committed_between_them(checkout):
+    commit = checkout.commit({"tests/test_a.py": source("browser"), "tests/test_b.py": source("kafka")})
+    assert release_test.run_areas(checkout.root, ["browser"]) == 0
+    checkout.commit({"docs/reference/measurements.md": "A new figure."})
+
+    assert release_test.remaining(checkout.root) == ["kafka"]
+    assert release_test.run_areas(checkout.root, []) == 0
+    assert {run.commit for run in release_report.read(checkout.root).values()} == {commit}
+
+
 def test_two_files_run_at_a_time_and_then_what_must_be_alone_even_after_a_failure(checkout, tmp_path):
     def meeting(own, other):
         return f"os.mkdir('{tmp_path / own}')\n    while not os.path.exists('{tmp_path / other}'): time.sleep(0.1)"
