@@ -361,7 +361,7 @@ probe:
       - bash
       - -c
       - |
-        [ ! -s "$VOLUME/fence.conf" ] || { echo "It admits no clients, because its standby has taken over." >&2; exit 77; }
+        [ ! -s "$VOLUME/fence.conf" ] || { echo "It accepts no clients, because its standby was promoted." >&2; exit 77; }
         PGUSER=$(cat /etc/postgresql/auth/username) PGPASSWORD=$(cat /etc/postgresql/auth/password)
         export PGUSER PGPASSWORD PGHOST=$SERVICE PGDATABASE=$APP_DATABASE PGCONNECT_TIMEOUT=5 PGAPPNAME=anywhere-probe
         sql() {

@@ -1,3 +1,3 @@
-# For trying things out.
+# For evaluation.
 resources: {cpu: 100m, memory: 1Gi}
 persistence: {size: 5Gi}

@@ -1,4 +1,4 @@
-# For trying things out and small applications.
+# For evaluation and small applications.
 replicas: 1
 resources: {cpu: 100m, memory: 512Mi}
 persistence: {size: 5Gi}

@@ -1,2 +1,2 @@
-# For trying things out.
+# For evaluation.
 resources: {cpu: 100m, memory: 768Mi}
