@@ -123,6 +123,17 @@ def test_neither_a_rollback_nor_an_edit_brings_a_rotated_password_back(team):
     assert team.post(db, "change", values={"auth": {"password": "it-would-be-ignored"}}) == "service.change_refused"
 
 
+def test_a_rollback_to_before_a_binding_keeps_the_user_of_the_bound_service(team):
+    team.git.apply(DB)
+    team.git.apply(DB, WEB)
+    db = service("db")
+    before_binding, bound = team.applied("db")[0], team.applied("db")[-1]
+    assert "app-web" not in before_binding.get("logins", {})
+    assert team.post(db, "rollback", revision=1).state == "succeeded"
+    assert team.users(db) == {"app": [], "app-web": ["web"]}
+    assert team.passwords(team.applied("db")[-1]) == team.passwords(bound)
+
+
 def test_a_user_that_is_created_again_has_another_password(team):
     db, seen = team.world.installed("db"), set()
     for _ in range(2):
