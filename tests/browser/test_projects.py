@@ -140,7 +140,7 @@ def _removes_the_copy(seat: Seat, api: Api) -> None:
     tabs = page.get_by_role("navigation", name="Environments")
     tabs.get_by_role("link", name="staging").click()
     expect(page.get_by_role("main")).to_contain_text("shop-staging")
-    choose(page, "Remove it with its data")
+    choose(page, "Remove with all data")
     page.get_by_label("to confirm").fill("staging")
     press(page, "Remove")
     page.wait_for_url("**/projects/shop", timeout=WAIT)

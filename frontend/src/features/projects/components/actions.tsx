@@ -67,9 +67,9 @@ export function Actions({
     ...(environment
       ? [
           ...(canPromote && isMain ? [item(environment.name, 'Promote', 'promote')] : []),
-          item(environment.name, 'Change its cluster', 'cluster', ofPreview),
+          item(environment.name, 'Change the cluster', 'cluster', ofPreview),
           item(environment.name, 'Remove from the project', 'forget', ofPreview),
-          item(environment.name, 'Remove it with its data', 'remove'),
+          item(environment.name, 'Remove with all data', 'remove'),
         ]
       : []),
     item('Project', 'Add an empty environment', 'add'),

@@ -80,8 +80,7 @@ function NoStorage({ org, hasSimulated }: { org: string; hasSimulated: boolean }
     <div className="note v-degraded">
       <VerdictIcon verdict="degraded" />
       <p className="grow">
-        <b>{storageTexts.none}.</b> {storageTexts.ownerSets}
-        {hasSimulated && ' The backups on a practice cluster are simulated.'}
+        <b>{hasSimulated ? storageTexts.simulated : storageTexts.none}.</b> {storageTexts.ownerSets}
       </p>
       {isOwner && (
         <ButtonLink variant="main" to="/o/$org/settings/backup-storage" params={{ org }}>

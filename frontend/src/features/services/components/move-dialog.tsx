@@ -86,7 +86,10 @@ export function MoveDialog({
       problem={move.error}
       onConfirm={() => follow(move.mutateAsync({ cluster, services }))}
     >
-      <p>It keeps its name, data and passwords. Services that are bound to it or in its stack move too.</p>
+      <p>
+        It keeps its name, data and passwords. The services that it is bound to, those bound to it and the rest of its
+        stack move too.
+      </p>
       {field}
       {cluster && (
         <QueryView query={plan} what="the plan" skeleton={<Skeleton height="6rem" />}>

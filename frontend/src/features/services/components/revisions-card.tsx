@@ -54,7 +54,7 @@ function Row({
       <td data-l="When">
         <span className="break">
           <TimeAgo at={revision.at} />
-          <span className="small dim block-line">{revision.by ?? 'Anywhere'}</span>
+          <span className="small dim block-line">by {revision.by ?? 'Anywhere'}</span>
         </span>
       </td>
       <td data-l="Operation">

@@ -78,8 +78,7 @@ function MainAddress({ service }: { service: Service }): ReactElement {
               <AddressRow line={line} />
             </Credentials>
           )
-        const none =
-          service.health.verdict === 'healthy' ? serviceTexts.noAddress : 'The address appears when the service is up.'
+        const none = service.health.verdict === 'healthy' ? serviceTexts.noAddress : 'It has no address at the moment.'
         return (
           <section className="card" aria-labelledby="connection">
             <header>

@@ -3,7 +3,7 @@ import { count, formatList, pluralize } from '../../../lib/format'
 
 export const serviceTexts = {
   whoMayScale: 'Owners, members and operators can scale.',
-  noAddress: 'None of its installed objects has an address.',
+  noAddress: 'It exposes no address for clients.',
   whoSeesCredentials: 'Owners and members of this organization can see them.',
   forwardsPort: 'It forwards a local port to the service while it runs.',
   othersBound: (names: string[]) => `${formatList(names)} ${pluralize(names.length, 'is', 'are')} bound to it`,
