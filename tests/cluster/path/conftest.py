@@ -201,15 +201,10 @@ def store(aw: CommandLine, kubectl: Kubectl) -> Iterator[str]:
 
 
 @pytest.fixture(scope="session")
-def monitored(aw: CommandLine, api: Api, kubectl: Kubectl) -> Iterator[str]:
+def monitored(api: Api, kubectl: Kubectl) -> Iterator[str]:
     """Return the id of the cluster, on which the portal has installed monitoring."""
     try:
-        cluster = install_monitoring(api)
-        (installed,) = (
-            service for service in aw.json("services", "list") if service["package"]["name"] == "monitoring"
-        )
-        done(aw, "services", "change", installed["id"], "--set", "scrape.seconds=10")
-        yield cluster
+        yield install_monitoring(api)
     finally:
         kubectl("delete", "namespace", "monitoring", "--wait=false", "--ignore-not-found", check=False)
 

@@ -171,6 +171,8 @@ def test_a_declared_topic_is_changed_in_the_browser(aw, events):
 
 
 def test_the_lag_of_a_group_is_plotted(aw, api, events, monitored):
+    (prometheus,) = (one for one in aw.json("services", "list") if one["package"]["name"] == "monitoring")
+    done(aw, "services", "change", prometheus["id"], "--set", "scrape.seconds=10")
     values = "serverVersion=4.3.2,metrics.enabled=true,metrics.download.repository=http://127.0.0.1:9"  # no JMX
     done(aw, "services", "change", events.name, "--set", values)
 
