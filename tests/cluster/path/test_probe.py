@@ -35,7 +35,12 @@ FAULTS = {
         "echo s3.bucket.delete -name data | weed shell -master=127.0.0.1:9333",
         "does not accept writes to the bucket data: 40",
     ),
-    "kafka": (SMALL, "bash", KAFKA + "--add-config message.max.bytes=10", "does not accept writes: The request"),
+    "kafka": (
+        SMALL,
+        "bash",
+        KAFKA + "--add-config message.max.bytes=10",
+        "does not accept writes: The request included",
+    ),
     "cassandra": (CHEAP, "bash", f'bash /settings/ask.sh admin "$POD_IP" <<<"{RING}"', "Cannot achieve consistency"),
     "mariadb": (SMALL, "bash", MARIADB + "-e 'ALTER USER app ACCOUNT LOCK'", "this account is locked"),
     "nats": (SMALL, "sh", NATS + "stream seal anywhere-probe --force", "does not store a message"),
