@@ -6,7 +6,7 @@ import { operationSuccess } from './operation-end'
 
 export const storageTexts = {
   none: 'There is no backup storage',
-  simulated: 'Backups on a practice cluster are simulated, and a real cluster needs backup storage',
+  simulated: 'There is no backup storage. A practice cluster simulates its backups, but a real cluster needs it',
   purpose: 'The backups of the organization go here. New services with volumes are backed up from the start.',
   ownerSets: 'An owner sets the backup storage once, for the whole organization.',
   sameCluster: 'It serves only its own cluster, and is lost with it.',

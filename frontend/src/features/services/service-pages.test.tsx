@@ -1201,6 +1201,17 @@ describe('the Access tab', () => {
     expect(sent).toEqual([{ name: 'shop', access: 'write', database: '', options: { topics: 'a;b' } }])
   })
 
+  test('keyspaces are called keyspaces', async () => {
+    given({ has_access: true })
+    answer('get', 'services/s1/users/', { ...users, results: [] })
+    answer('get', 'services/s1/policies/', { policies: [], options: {}, actions: [], pause: null })
+    answer('get', 'services/s1/reports/', { results: [{ name: 'databases', title: 'Keyspaces' }] })
+    answer('get', 'services/s1/reports/databases/', { name: 'databases', columns: [], rows: [] })
+    const { user } = renderAt('/o/tern/services/s1/access')
+    await user.click(await screen.findByRole('button', { name: 'Create a keyspace' }))
+    expect(await screen.findByRole('dialog', { name: 'Create a keyspace in orders' })).toBeInTheDocument()
+  })
+
   test('a rotation names the services that will restart, and the main user cannot be deleted', async () => {
     given({ has_access: true })
     answer('get', 'services/s1/users/', { ...users, results: [{ ...main, used_by: [{ id: 's2', name: 'shop' }] }] })

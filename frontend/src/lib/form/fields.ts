@@ -81,12 +81,15 @@ export function resolveRef(schema: Schema, root: Schema): Schema {
   return resolveRef({ ...at, ...siblings }, root)
 }
 
-/** "maxConnections" → "Max connections". */
+const acronyms = /\b(api|ca|cpu|dns|gpu|https?|id|ip|jdbc|jvm|sasl|sql|ssl|tls|ttl|ui|uri|url)\b/g
+
+/** "maxConnections" → "Max connections", "sasl-mechanism" → "SASL mechanism". */
 export function titleFromKey(key: string): string {
   const words = key
     .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
     .replace(/[-_]+/g, ' ')
     .toLowerCase()
+    .replace(acronyms, (word) => word.toUpperCase())
   return words.charAt(0).toUpperCase() + words.slice(1)
 }
 

@@ -159,7 +159,12 @@ describe('fields', () => {
     expect(storage && groupSummary(storage, defaults, () => false)).toBe('5 GiB')
     expect(storage && groupSummary(storage, defaults, () => true)).toBe('5 GiB · 1 changed')
   })
-  test('keys become titles', () => expect(titleFromKey('maxConnections')).toBe('Max connections'))
+  test.each([
+    ['maxConnections', 'Max connections'],
+    ['sasl-mechanism', 'SASL mechanism'],
+    ['accessKeyId', 'Access key ID'],
+    ['idleCache', 'Idle cache'],
+  ])('the key %s becomes the title %s', (key, title) => expect(titleFromKey(key)).toBe(title))
 })
 
 describe('quantities', () => {

@@ -15,7 +15,7 @@ import { ReportTable } from '../reports/report-table'
 import { useService } from '../use-service'
 import { DeleteDataDialog } from './delete-data-dialog'
 
-function CreateDialog({ onClose }: { onClose: () => void }): ReactElement {
+function CreateDialog({ noun, onClose }: { noun: string; onClose: () => void }): ReactElement {
   const { service, org } = useService()
   const [name, setName] = useState('')
   const [app, setApp] = useState('')
@@ -23,7 +23,7 @@ function CreateDialog({ onClose }: { onClose: () => void }): ReactElement {
   const follow = useFollow(org)
   return (
     <ConfirmDialog
-      title={`Create a database in ${service.name}`}
+      title={`Create a ${noun} in ${service.name}`}
       opened
       verb="Create"
       disabled={!name}
@@ -41,7 +41,7 @@ function CreateDialog({ onClose }: { onClose: () => void }): ReactElement {
       <Field
         label="For the app (optional)"
         autoComplete="off"
-        help="Its name, or NAMESPACE/NAME. It gets this database when you bind it. Without an app, create a user next."
+        help={`Its name, or NAMESPACE/NAME. It gets this ${noun} when you bind it. Without an app, create a user next.`}
         errors={fieldErrors(create.error).app}
         value={app}
         onChange={({ target }) => setApp(target.value)}
@@ -67,13 +67,14 @@ export function DatabasesCard({
   const [isCreating, setCreating] = useState(false)
   const remove = useDeleteDatabase(service.id)
   const [deleted, setDeleted] = useState<string>()
+  const noun = title.toLowerCase().replace(/s$/, '')
   return (
     <section className="card" aria-labelledby="databases">
       <header>
         <h2 id="databases">{title}</h2>
         {mayChange && (
           <Button small className="end" onClick={() => setCreating(true)}>
-            Create a database
+            Create a {noun}
           </Button>
         )}
       </header>
@@ -99,9 +100,9 @@ export function DatabasesCard({
           )}
         </QueryView>
       )}
-      {isCreating && <CreateDialog onClose={() => setCreating(false)} />}
+      {isCreating && <CreateDialog noun={noun} onClose={() => setCreating(false)} />}
       {deleted && (
-        <DeleteDataDialog noun="database" name={deleted} remove={remove} onClose={() => setDeleted(undefined)}>
+        <DeleteDataDialog noun={noun} name={deleted} remove={remove} onClose={() => setDeleted(undefined)}>
           Its sessions are closed. Its data can be recovered only from a backup.
         </DeleteDataDialog>
       )}

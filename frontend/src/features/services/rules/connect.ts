@@ -1,5 +1,6 @@
 /** Connect page data: endpoint labels, ordered snippets, and the keys to mask. */
 import type { Connection, Endpoint } from '../../../api/types'
+import { titleFromKey } from '../../../lib/form/fields'
 import { credentialTexts, serviceTexts } from './texts'
 
 export interface EndpointLine {
@@ -54,10 +55,7 @@ export const readsPasswordFile = ({ text }: Snippet): boolean => text.includes('
 
 /** The label of a credential key: "Password", "Connection string". */
 export function credentialTitle(key: string): string {
-  const known = credentialTexts[key]
-  if (known) return known
-  const label = key.replace(/[_.-]+/g, ' ').trim()
-  return label.charAt(0).toUpperCase() + label.slice(1)
+  return credentialTexts[key] ?? titleFromKey(key.replace(/[_.-]+/g, ' ').trim())
 }
 
 /** The connection string, then the parts as users type them. Machine-only keys and the authority are omitted. */
