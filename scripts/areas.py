@@ -1,6 +1,6 @@
 """The areas of the release test. A test joins one by `pytest.mark.release("AREA")`."""
 
-MINUTES = 45  # the time limit of an area, without the builds of its images
+MINUTES = 60  # the time limit of an area, without the builds of its images
 TOGETHER, ALONE = "together", "alone"  # the parts of an area: two files at a time, then the tests marked `alone`
 AREAS = {
     "commands": "Every command, set files, the launcher and killed operations, on practice clusters",
@@ -20,7 +20,7 @@ AREAS = {
     "object-store": "The object store: upgrades, lost nodes, scaling, and its conformance tests",
     "object-store-growth": "The object store's change from one server to several",
     "engines": "MariaDB, NATS and RabbitMQ, Cassandra's guards, and the engines' probes",
-    "conformance": "The conformance tests of NATS and RabbitMQ",
+    "conformance": "The conformance tests of NATS and RabbitMQ, and the tutorial of the first package",
     "mariadb-conformance": "The conformance tests of MariaDB, and of broken packages",
     "kafka-conformance": "The conformance tests of Kafka",
     "cassandra-conformance": "The conformance tests of Cassandra",

@@ -46,6 +46,15 @@ class CommandLine:
         assert code is None or done.returncode == code, message
         return done.stdout
 
+    def shell(self, commands: str, folder: Path, seconds: float = 1200) -> str:
+        """Return what commands of the manual printed in Bash; each must succeed."""
+        env = {**self.env, "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}"}
+        done = subprocess.run(
+            ["bash", "-ec", commands], cwd=folder, env=env, capture_output=True, text=True, timeout=seconds, check=False
+        )
+        assert done.returncode == 0, commands + done.stdout[-2000:] + done.stderr[-3000:]
+        return done.stdout
+
     def json(self, *arguments: str, **options: Any) -> Any:
         """Return the JSON the command printed."""
         return json.loads(self.run(*arguments, "--json", **options))

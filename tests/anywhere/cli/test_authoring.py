@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from pathlib import Path
 
 import pytest
@@ -10,9 +9,9 @@ import pytest
 from anywhere.cli.catalog.authoring import generate, new
 from anywhere.cli.catalog.charts import archive
 from anywhere.cli.lib.errors import USAGE, CliError
-from anywhere.lib.installation import ROOT
 from catalog.charts import cache, checks, reading
 from catalog.errors import InvalidPackage
+from tests.support import first_package
 
 pytestmark = pytest.mark.ci
 
@@ -38,11 +37,7 @@ def test_a_new_chart_is_published_as_it_is(courier):
 
 
 def test_the_chart_of_the_tutorial_is_published(courier):
-    page = (ROOT / "docs/tutorial/first-package.md").read_text()
-    replaced = re.findall(r"Replace `courier/(\S+)`.*?```\w+\n(.*?)```", page, re.DOTALL)
-    assert len(replaced) == 3
-    for name, text in replaced:
-        (courier / name).write_text(text)
+    first_package.edit(courier)
     generate(courier)
     chart = published(courier)
     assert chart.plans[0]["requests"]["cpu"] == pytest.approx(0.11)

@@ -15,6 +15,7 @@ import base64
 import json
 import os
 import secrets
+import shlex
 import shutil
 import subprocess
 from functools import partial
@@ -26,6 +27,7 @@ from kubernetes import client, config
 
 from anywhere.launcher.paths import ROOT
 from catalog.charts import bundled
+from scripts.areas import MINUTES
 from services.verification import errors
 from services.verification.rules import volumes
 from services.verification.rules.trials import NAMESPACE
@@ -33,6 +35,7 @@ from tests.cluster.catalogue import ENGINES, case
 from tests.cluster.charts import maven
 from tests.cluster.path import tally
 from tests.cluster.path.commands import publish
+from tests.support import first_package
 from tests.support.power import IS_KIND, cloud_disks, turn
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("conformance"), pytest.mark.alone]
@@ -47,7 +50,8 @@ AREAS = {
 }
 SOAK_AREAS = {"valkey": "valkey-nats-soak", "nats": "valkey-nats-soak"}
 SOAK_STEPS = {"postgresql": 25}  # of the others 10; the servers in Java take minutes for each
-SOAK_SECONDS = 2520 + 300 * int(os.environ.get("STEPS") or 0)
+SECONDS = (MINUTES - 3) * 60  # for a run of the suite, within the limit of its area
+SOAK_SECONDS = SECONDS + 300 * int(os.environ.get("STEPS") or 0)
 NODE_COMMAND = """\
 #!/bin/sh
 case $1 in
@@ -103,7 +107,7 @@ def power(kubectl, tmp_path):
         kubectl("uncordon", node)
 
 
-def verify(aw, kubectl, package, *options, seconds=2520):
+def verify(aw, kubectl, package, *options, seconds=SECONDS):
     """Return the operation, once nothing of it is left."""
     ended = aw.json(
         "clusters", "verify", "real", "--conformance", "--package", package, *options, code=None, seconds=seconds
@@ -141,7 +145,7 @@ def publish_previous(api, engine: str, folder: Path) -> bool:
     return False
 
 
-@pytest.mark.timeout(2640)
+@pytest.mark.timeout(SECONDS + 120)
 @pytest.mark.images("prometheus")
 @pytest.mark.parametrize("engine", [case(engine, area=AREAS.get(engine, "conformance")) for engine in ENGINES])
 def test_a_bundled_engine_passes(aw, api, kubectl, monitoring, disks, power, index, jars, tmp_path, engine):
@@ -190,3 +194,13 @@ def test_a_broken_package_fails(aw, api, kubectl, store, tmp_path, name, flaw, f
     assert [check["name"] for check in checks.values() if check["outcome"] == "failed"] == [failing]
     assert checks[failing]["lost"] > 0
     assert aw.json("catalog", "show", name)["conformance"]["promises"] == []
+
+
+@pytest.mark.timeout(900)
+@pytest.mark.images("golang", "nats", "nats-box")
+def test_the_tutorial_of_the_first_package_ends_with_a_badge(aw, kubeconfig, store, tmp_path):
+    start, *steps = (commands.replace(" prod ", " real ") for commands in first_package.COMMANDS)
+    aw.shell(start, tmp_path)
+    first_package.edit(tmp_path / "courier")
+    print(aw.shell(f"export KUBECONFIG={shlex.quote(kubeconfig)}\n{''.join(steps)}", tmp_path, seconds=840))
+    assert aw.json("catalog", "show", "acme/courier")["conformance"]["promises"] == ["Backup and restore"]

@@ -3,12 +3,9 @@
 import io
 import itertools
 import json
-import os
 import re
 import shlex
 import shutil
-import subprocess
-import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
@@ -21,6 +18,7 @@ from confluent_kafka import KafkaException, Producer
 from kubernetes import client, config
 from pyarrow import input_stream, parquet
 
+from scripts.areas import MINUTES
 from tests.charts.chart import REPOSITORY, ROOT, find_helm
 from tests.cluster.charts import kafka_client, s3_client
 from tests.cluster.charts.cassandra_client import CHEAP
@@ -32,7 +30,7 @@ from tests.support.waiting import wait_for
 pytestmark = [
     pytest.mark.cluster,
     pytest.mark.alone,
-    pytest.mark.timeout(2640),
+    pytest.mark.timeout((MINUTES - 1) * 60),
     pytest.mark.images("cassandra", "spark", "spark-connectors"),
 ]
 TUTORIAL = (REPOSITORY / "docs/tutorial/streaming-pipeline.md").read_text()
@@ -67,18 +65,7 @@ class Pipeline:
         """Run commands of the tutorial. An install also gets the values of the file that is named after its package."""
         program = shlex.join(self.aw.program)
         anywhere = f'anywhere() {{ [ "$1" != install ] || set -- "$@" -f "$2.yaml" --timeout 1100; {program} "$@"; }}\n'
-        env = {**self.aw.env, "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}"}
-        ran = subprocess.run(
-            ["bash", "-ec", anywhere + commands],
-            cwd=self.folder,
-            env=env,
-            capture_output=True,
-            text=True,
-            timeout=1200,
-            check=False,
-        )
-        assert ran.returncode == 0, commands + ran.stdout[-2000:] + ran.stderr[-3000:]
-        return ran.stdout
+        return self.aw.shell(anywhere + commands, self.folder)
 
     def send(self):
         """Send the next 50 clicks, with the password of the moment."""
