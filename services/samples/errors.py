@@ -14,7 +14,9 @@ class SampleInUse(ConflictFault):
 
 def used_by(projects: list[str]) -> SampleInUse:
     """Return the error that names those projects."""
-    return SampleInUse(f"The services of {', '.join(projects)} would be removed too. Delete these projects first.")
+    return SampleInUse(
+        f"Delete these projects first, since their environments would be removed: {', '.join(projects)}."
+    )
 
 
 def no_sample() -> NotFoundFault:

@@ -1,7 +1,7 @@
 /** Projects and their environments. A service belongs to the environment of its cluster and namespace. */
 import { queryOptions } from '@tanstack/react-query'
 import { api, nextCursor } from '../api/client'
-import type { Environment, Project } from '../api/types'
+import type { Environment, Project, Service } from '../api/types'
 
 export const projectsQuery = (org: string) =>
   queryOptions({
@@ -23,6 +23,11 @@ export const environmentQuery = (id: string) =>
     queryKey: ['environment', id],
     queryFn: ({ signal }) => api.get('/environments/{id}/', { path: { id }, signal }),
   })
+
+export const environmentOf = (service: Service, projects: Project[] = []): Environment | undefined =>
+  projects
+    .flatMap((one) => one.environments)
+    .find((one) => one.cluster.id === service.cluster.id && one.namespace === service.namespace)
 
 export const environmentLabel = ({ project, name }: Environment): string => `${project.name} / ${name}`
 

@@ -1172,6 +1172,17 @@ test('a restart is confirmed first and sends the displayed generation as If-Matc
   expect(calls.map((call) => call.headers.get('If-Match'))).toEqual(['"1"'])
 })
 
+test('the move dialog says that the environment stays behind', async () => {
+  given()
+  const { cluster, namespace } = service
+  const environments = [{ id: 'e1', name: 'production', project: { name: 'shop' }, cluster, namespace }]
+  answer('get', 'organizations/tern/projects/', listOf([{ name: 'shop', environments }]))
+  const { user } = renderAt('/o/tern/services/s1')
+  await user.click(await screen.findByRole('button', { name: 'Actions' }))
+  await user.click(await screen.findByRole('menuitem', { name: 'Move to another cluster' }))
+  expect(await screen.findByRole('dialog')).toHaveTextContent(`shop / production stays on ${cluster.name}.`)
+})
+
 describe('the Access tab', () => {
   const main = { name: 'app', access: 'owner', database: 'app', origin: 'main', rotated_at: null, is_rotating: false }
   const users = { refusal: '', levels: ['read', 'write'], databases: ['app'], after_leak: '', options: [] }

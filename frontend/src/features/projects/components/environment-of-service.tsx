@@ -4,14 +4,12 @@ import { Link } from '@tanstack/react-router'
 import type { ReactElement } from 'react'
 import type { Service } from '../../../api/types'
 import { useMayChangeAnywhere } from '../../../lib/limit'
-import { environmentLabel, environmentLink, projectsQuery } from '../../../lib/projects'
+import { environmentLabel, environmentLink, environmentOf, projectsQuery } from '../../../lib/projects'
 
 export function EnvironmentOfService({ org, service }: { org: string; service: Service }): ReactElement | null {
   const projects = useQuery(projectsQuery(org)).data
   const mayChange = useMayChangeAnywhere()
-  const environment = projects
-    ?.flatMap((one) => one.environments)
-    .find((one) => one.cluster.id === service.cluster.id && one.namespace === service.namespace)
+  const environment = environmentOf(service, projects)
   if (!projects || service.state !== 'present') return null
   if (environment)
     return (

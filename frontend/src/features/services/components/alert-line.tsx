@@ -30,7 +30,10 @@ export function AlertLine({ service, org }: { service: Service; org: string }): 
       ))}
       {mute && (
         <p className="small dim">
-          Alerts muted until <Until at={mute.until} />
+          Alerts muted until <Until at={mute.until} /> ·{' '}
+          <Link to="/o/$org/inbox" params={{ org }}>
+            Unmute in the Inbox
+          </Link>
         </p>
       )}
     </>

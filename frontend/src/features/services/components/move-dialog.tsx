@@ -6,6 +6,7 @@ import { ConfirmDialog } from '../../../components/dialog'
 import { QueryView, Skeleton } from '../../../components/states'
 import { useFollow } from '../../../lib/follow'
 import { bytes, duration } from '../../../lib/format'
+import { environmentLabel, environmentOf, projectsQuery } from '../../../lib/projects'
 import { movePlanQuery, useMove } from '../api/move-service'
 import { CarryNotes } from './carry-notes'
 import { useOtherCluster } from './other-cluster'
@@ -75,6 +76,7 @@ export function MoveDialog({
   const services = plan.data?.services.map(({ id }) => id) ?? []
   const move = useMove(service.id)
   const follow = useFollow(org)
+  const environment = environmentOf(service, useQuery(projectsQuery(org)).data)
   return (
     <ConfirmDialog
       title={`Move ${service.name} to another cluster`}
@@ -90,6 +92,12 @@ export function MoveDialog({
         It keeps its name, data and passwords. The services that it is bound to, those bound to it and the rest of its
         stack move too.
       </p>
+      {environment && (
+        <p className="gap-top">
+          The environment {environmentLabel(environment)} stays on {service.cluster.name}. After you have moved all its
+          services, choose <b>Actions → Change the cluster</b> on its page.
+        </p>
+      )}
       {field}
       {cluster && (
         <QueryView query={plan} what="the plan" skeleton={<Skeleton height="6rem" />}>
