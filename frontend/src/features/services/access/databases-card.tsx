@@ -31,22 +31,25 @@ function CreateDialog({ noun, onClose }: { noun: string; onClose: () => void }):
       onClose={onClose}
       onConfirm={() => follow(create.mutateAsync({ name, app }))}
     >
-      <Field
-        label="Name"
-        autoComplete="off"
-        errors={fieldErrors(create.error).name}
-        value={name}
-        onChange={({ target }) => setName(target.value)}
-      />
-      <Field
-        label="For the app (optional)"
-        autoComplete="off"
-        help={`Its name, or NAMESPACE/NAME. It gets this ${noun} when you bind it. Without an app, create a user next.`}
-        errors={fieldErrors(create.error).app}
-        value={app}
-        onChange={({ target }) => setApp(target.value)}
-      />
-      <FormProblem error={create.error} fields={['name', 'app']} />
+      <div className="stack">
+        {' '}
+        <Field
+          label="Name"
+          autoComplete="off"
+          errors={fieldErrors(create.error).name}
+          value={name}
+          onChange={({ target }) => setName(target.value)}
+        />
+        <Field
+          label="For the app (optional)"
+          autoComplete="off"
+          help={`Its name, or NAMESPACE/NAME. It gets this ${noun} when you bind it. Otherwise create a user next.`}
+          errors={fieldErrors(create.error).app}
+          value={app}
+          onChange={({ target }) => setApp(target.value)}
+        />
+        <FormProblem error={create.error} fields={['name', 'app']} />
+      </div>
     </ConfirmDialog>
   )
 }
