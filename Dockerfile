@@ -1,6 +1,7 @@
 # The portal's image: one image for every process (web, events, gate, worker, beat, watcher, practice); the command chooses.
 # Builds with docker, podman and buildah alike; --build-arg ANYWHERE_PRACTICE=0 leaves the practice cluster out.
-ARG BASE=docker.io/library/python:3.13-slim
+ARG BASE=docker.io/library/python:3.14-slim
+ARG NODE_BASE=docker.io/library/node:26-slim
 
 # ---- Python packages, Helm
 FROM ${BASE} AS packages
@@ -23,13 +24,10 @@ RUN VENV=/opt/anywhere/venv ANYWHERE_HOME=/opt/anywhere python scripts/bootstrap
     /opt/anywhere/venv/bin/pip uninstall -y pip
 
 # ---- The browser app
-FROM ${BASE} AS frontend
-ENV PIP_DISABLE_PIP_VERSION_CHECK=1 PIP_NO_CACHE_DIR=1
+FROM ${NODE_BASE} AS frontend
 WORKDIR /build
-COPY requirements/node.txt requirements/
-RUN python -m venv /node && /node/bin/pip install --require-hashes -r requirements/node.txt
 # npm trusts the authorities of the system, as pip does.
-ENV PATH=/node/bin:$PATH NODE_OPTIONS=--use-system-ca
+ENV NODE_OPTIONS=--use-system-ca
 COPY frontend/package.json frontend/package-lock.json frontend/
 RUN cd frontend && npm ci --no-audit --no-fund --ignore-scripts
 COPY frontend frontend

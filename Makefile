@@ -47,7 +47,7 @@ bench: tools ## Measure Anywhere beside its peers
 	$(PY) -m tests.bench
 
 schema: tools ## Write the API's description, the browser app's types from it, and the generated reference pages
-	$(SETTINGS) $(PY) manage.py spectacular --file docs/reference/openapi.yaml --validate
+	$(SETTINGS) $(PY) manage.py spectacular --skip-checks --file docs/reference/openapi.yaml --validate
 	$(PY) -m anywhere.lib.api.reference
 	$(PY) -m anywhere.cli.reference >docs/reference/commands.md
 	$(PY) -m scripts.managed_table
@@ -55,8 +55,8 @@ schema: tools ## Write the API's description, the browser app's types from it, a
 	@if [ -f frontend/package.json ]; then cd frontend && npm run --silent api --if-present; fi
 
 lock: ## Pin the Python packages again (needs uv)
-	cd requirements && for name in run otel test node uv; do \
-	  uv pip compile --quiet --universal --generate-hashes --python-version 3.11 \
+	cd requirements && for name in run otel test uv; do \
+	  uv pip compile --quiet --universal --upgrade --generate-hashes --python-version $$(cat ../.python-version) \
 	    --custom-compile-command "make lock" $$name.in -o $$name.txt || exit 1; done
 
 image: ## Build the container image with buildah

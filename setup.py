@@ -73,8 +73,7 @@ def build_browser_app() -> None:
     from frontend import build_frontend
     from paths import Paths
 
-    maker = Path(sys.executable)
-    paths = Paths(root=ROOT, venv=ROOT / ".venv", home=ROOT / ".anywhere", maker=maker)
+    paths = Paths(root=ROOT, venv=ROOT / ".venv", home=ROOT / ".anywhere")
     if run_steps([Step("Browser app", partial(build_frontend, paths))]):
         raise SystemExit("The browser app could not be built.")
 

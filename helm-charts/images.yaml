@@ -236,12 +236,13 @@ images:
   - &python
     image: docker.io/library/python
     tags: ["3.13-slim"]
-    used_by: [agent, Dockerfile, job, postgresql, kafka, backups, model-server, registry, webapp, table-store, valkey, mariadb, cassandra, rabbitmq, nats, object-store]
+    used_by: [agent, job, postgresql, kafka, backups, model-server, registry, webapp, table-store, valkey, mariadb, cassandra, rabbitmq, nats, object-store]
     published: https://github.com/docker-library/official-images/blob/master/library/python
     dockerfile: https://github.com/docker-library/python/blob/master/Dockerfile-linux.template
     architectures: [amd64, arm64]
     license: PSF-2.0
   - {<<: *python, tags: ["3.13"], used_by: [builds, model-server]}
+  - {<<: *python, tags: ["3.14-slim"], used_by: [Dockerfile]}
   - image: docker.io/library/maven
     tags: ["3-eclipse-temurin-21"]
     used_by: [builds]
@@ -263,13 +264,15 @@ images:
     dockerfile: https://github.com/docker-library/buildpack-deps/blob/master/debian/trixie/scm/Dockerfile
     architectures: [amd64, arm64]
     license: GPL-2.0-only
-  - image: docker.io/library/node
+  - &node
+    image: docker.io/library/node
     tags: ["24"]
     used_by: [builds]
     published: https://github.com/docker-library/official-images/blob/master/library/node
     dockerfile: https://github.com/nodejs/docker-node/blob/main/Dockerfile-debian.template
     architectures: [amd64, arm64]
     license: MIT
+  - {<<: *node, tags: ["26-slim"], used_by: [Dockerfile], dockerfile: "https://github.com/nodejs/docker-node/blob/main/Dockerfile-slim.template"}
   - image: docker.io/library/golang
     tags: ["1.27"]
     used_by: [builds]

@@ -33,6 +33,14 @@ jobs:
         with:
           fetch-depth: 0 # the tests of released commits are skipped without the history
           persist-credentials: false
+      - &python
+        uses: actions/setup-python@6d4fd22b20465ccc0f7354476588e8df7c9ca0e0 # v7.1.0
+        with:
+          python-version-file: .python-version
+      - &node
+        uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
+        with:
+          node-version-file: frontend/package.json
       # The arm64 runners have neither Chromium nor psql, and Ubuntu packages Chromium only as a snap.
       - &prepare
         name: Install what the tests need
@@ -55,6 +63,8 @@ jobs:
     timeout-minutes: 30
     steps:
       - *checkout
+      - *python
+      - *node
       - name: Start with make run, and install a service on a practice cluster
         run: |
           ANYWHERE_ADMIN_PASSWORD=$(openssl rand -hex 16) make run >run.log 2>&1 &
@@ -76,6 +86,7 @@ jobs:
     timeout-minutes: 40
     steps:
       - *checkout
+      - *python
       - run: make check-images
       - name: Report newer tags
         if: ${{ !cancelled() }}
@@ -112,6 +123,8 @@ jobs:
     timeout-minutes: 90
     steps:
       - *checkout
+      - *python
+      - *node
       - *prepare
       - run: scripts/kind-cluster up --nodes 3
       - run: eval "$(scripts/kind-cluster env)" && python -m scripts.suite_setup && python -m scripts.checks cluster
@@ -126,6 +139,7 @@ jobs:
       names: ${{ steps.list.outputs.names }}
     steps:
       - *checkout
+      - *python
       - id: list
         run: python3 -c 'import json; from scripts.areas import AREAS; print("names=" + json.dumps([*AREAS]))' >>"$GITHUB_OUTPUT"
 
@@ -140,6 +154,8 @@ jobs:
     continue-on-error: ${{ matrix.area == 'power-cuts' }} # kind's volumes cannot lose what was not synced
     steps:
       - *checkout
+      - *python
+      - *node
       - *prepare
       - run: rm docs/reference/release-test.md && make release-test AREA=${{ matrix.area }}
       - run: grep -v '| | not run |' docs/reference/release-test.md >>"$GITHUB_STEP_SUMMARY"

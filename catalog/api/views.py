@@ -206,5 +206,5 @@ class Versions(ApiView):
 def _decoded(text: str) -> bytes:
     try:
         return base64.b64decode(text, validate=True)
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         raise errors.archive_not_base64() from None

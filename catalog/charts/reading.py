@@ -303,7 +303,7 @@ def _first_objects(chart: Chart, path: Path, values: Mapping[str, Any]) -> list[
         explanation = Explanation(render(path, values, chart.kubernetes))
     try:
         chart.reach = reach.of_objects(explanation.own, explanation.of_subcharts, explanation.notes)
-    except (AttributeError, KeyError, TypeError, ValueError):
+    except AttributeError, KeyError, TypeError, ValueError:
         chart.reach = {}  # an object that Kubernetes will refuse
     return [dict(obj) for obj in (*explanation.own, *explanation.of_subcharts)]
 

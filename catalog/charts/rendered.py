@@ -37,7 +37,7 @@ def find(root: Path, name: str, files: Mapping[str, bytes]) -> Rendered | None:
     """Return the entry of a bundled chart; None when it is missing, unreadable or made from other files."""
     try:
         entry = Rendered(**json.loads((root / FILE).read_bytes())[name])
-    except (OSError, ValueError, KeyError, TypeError):
+    except OSError, ValueError, KeyError, TypeError:
         return None
     return entry if entry.content == _content_of(files) else None
 

@@ -40,7 +40,7 @@ def publish_bundled_result(version: Version, folder: Path) -> None:
             return
         conformance.caveats(result)  # a file that cannot be shown must not break the catalogue
         is_current = result["content"] == content_of(version)
-    except (ValueError, LookupError, TypeError):
+    except ValueError, LookupError, TypeError:
         is_current = False
     if is_current:
         version.conformance = conformance.as_published(result, version.definition)

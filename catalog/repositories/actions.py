@@ -208,5 +208,5 @@ def read_url(text: str) -> str:
 def _check_certificates(text: str) -> None:
     try:
         ssl.create_default_context().load_verify_locations(cadata=text)
-    except (ssl.SSLError, ValueError):
+    except ssl.SSLError, ValueError:
         raise ValueError("This is not a certificate in PEM.") from None

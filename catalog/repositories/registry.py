@@ -251,7 +251,7 @@ def _digest(name: str, descriptor: Mapping[str, Any]) -> str:
 def _json(text: bytes, what: str) -> dict[str, Any]:
     try:
         data = json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         data = None
     if not isinstance(data, dict):
         raise errors.not_a_chart(what, "its metadata cannot be read.")

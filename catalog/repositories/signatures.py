@@ -61,7 +61,7 @@ def check_cosign(registry: OciRegistry, name: str, artifact: Artifact, key: str)
 def _cosign_key(text: str) -> PublicKey:
     try:
         key = load_pem_public_key(text.strip().encode())
-    except (ValueError, UnsupportedAlgorithm):
+    except ValueError, UnsupportedAlgorithm:
         raise ValueError("Enter a PGP public key, or the public key of cosign in PEM (cosign.pub).") from None
     if not isinstance(key, PublicKey):
         raise ValueError("This key type cannot sign charts.")
@@ -87,7 +87,7 @@ def _signatures(registry: OciRegistry, name: str, digest: str) -> Iterator[_Sign
             try:
                 if read:
                     yield read(layer, registry.blob(name, layer))
-            except (ValueError, KeyError, TypeError, AttributeError, RecursionError):
+            except ValueError, KeyError, TypeError, AttributeError, RecursionError:
                 continue  # not a valid signature, despite its media type
 
 

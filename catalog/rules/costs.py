@@ -60,7 +60,7 @@ def _items(entry: Mapping[str, Any], values: Mapping[str, Any]) -> list[Mapping[
 def _amount(value: Any) -> float:
     try:
         return quantities.number(value)
-    except (ValueError, TypeError, AttributeError):
+    except ValueError, TypeError, AttributeError:
         return 0.0
 
 

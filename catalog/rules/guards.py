@@ -87,7 +87,7 @@ def _broken(rule: str, before: Any, after: Any) -> bool:
 def _amount(value: Any) -> float:
     try:
         return quantities.number(value)
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         return 0.0
 
 

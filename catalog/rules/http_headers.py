@@ -36,5 +36,5 @@ def retry_after(header: str, now: datetime) -> float | None:
     try:
         date = parsedate_to_datetime(header[:100])
         return max((date.replace(tzinfo=date.tzinfo or UTC) - now).total_seconds(), 0)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None

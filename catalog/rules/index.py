@@ -66,7 +66,7 @@ class IndexEntry:
         """Parse the entry's KEYS, keeping every scalar as a string; raise Unreadable."""
         try:
             data = json.loads(self.text) if self.text.startswith(b"{") else self._usual() or self._any()
-        except (yaml.YAMLError, ValueError, RecursionError):  # Unreadable is a ValueError
+        except yaml.YAMLError, ValueError, RecursionError:  # Unreadable is a ValueError
             raise Unreadable(f"An entry of {self.name} is not YAML.") from None
         if not isinstance(data, dict):
             raise Unreadable(f"An entry of {self.name} is not a map.")
@@ -173,7 +173,7 @@ def read_whole(data: bytes) -> Iterator[IndexEntry]:
         index = json.loads(data) if data.lstrip()[:1] == b"{" else _load(data)
     except Unreadable:
         raise
-    except (yaml.YAMLError, ValueError, RecursionError):
+    except yaml.YAMLError, ValueError, RecursionError:
         raise Unreadable("It is not YAML.") from None
     found = index.get("entries") if isinstance(index, dict) else None
     if found in ("", "null", "~"):

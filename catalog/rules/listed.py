@@ -110,7 +110,7 @@ def _time(text: str) -> str | None:
     found = _TIME.fullmatch(text)
     try:
         time = require_time("".join(found.groups())).astimezone(UTC) if found else None
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
     return format_time(time, numeric_offset=True) if time and time.year >= FIRST_YEAR else None
 

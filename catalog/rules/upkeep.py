@@ -51,5 +51,5 @@ def _is_schedule(expression: str) -> bool:
     fields = expression.split()
     try:
         return len(fields) == 5 and fields[0].isdecimal() and any(CronSim(expression, datetime.min))
-    except (CronSimError, ValueError):
+    except CronSimError, ValueError:
         return False

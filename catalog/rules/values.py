@@ -138,7 +138,7 @@ def _same(left: Any, right: Any) -> bool:
     if isinstance(left, Mapping) and isinstance(right, Mapping):
         return left.keys() == right.keys() and all(_same(left[key], right[key]) for key in left)
     if isinstance(left, list) and isinstance(right, list):
-        return len(left) == len(right) and all(map(_same, left, right))
+        return len(left) == len(right) and all(map(_same, left, right, strict=True))
     return isinstance(left, bool) == isinstance(right, bool) and bool(left == right)
 
 
@@ -269,7 +269,7 @@ def insert_secrets(values: Mapping[str, Any], secrets: Mapping[str, Any]) -> Val
     for path, secret in secrets.items():
         try:
             result = put(result, path, secret)
-        except (IndexError, ValueError, KeyError, AttributeError):
+        except IndexError, ValueError, KeyError, AttributeError:
             continue
     return result
 

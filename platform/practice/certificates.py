@@ -93,7 +93,7 @@ def _is_good(folder: Path, hosts: list[str]) -> bool:
     try:
         have = x509.load_pem_x509_certificate((folder / "server.crt").read_bytes())
         names = have.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
-    except (OSError, ValueError, x509.ExtensionNotFound):
+    except OSError, ValueError, x509.ExtensionNotFound:
         return False
     left = have.not_valid_after_utc - datetime.datetime.now(datetime.UTC)
     return (folder / "server.key").exists() and left.days > _RENEW_DAYS and list(names) == _alternatives(hosts)

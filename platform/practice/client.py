@@ -36,7 +36,7 @@ def is_ready(home: Path) -> bool:
         _, url, context = _endpoint(home)
         with _opener(context).open(f"{url}/healthz", timeout=2) as answer:
             return answer.status == 200
-    except (PracticeError, OSError):
+    except PracticeError, OSError:
         return False
 
 

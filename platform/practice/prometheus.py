@@ -59,7 +59,7 @@ def answer(cluster: SimulatedCluster, path: str, query: Mapping[str, str]) -> Ap
     try:
         start, end, step = (float(query[name]) for name in ("start", "end", "step"))
         expression = query["query"]
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         return _bad_data("invalid parameter: query, start, end and step are needed")
     if step <= 0 or end < start:
         return _bad_data("invalid parameter: end timestamp must not be before start time, step must be positive")

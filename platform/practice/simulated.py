@@ -73,5 +73,5 @@ def _script(text: str, done: SimulatedResult) -> bool:
 def _number(words: Sequence[str]) -> float:
     try:
         return float(words[1])
-    except (IndexError, ValueError):
+    except IndexError, ValueError:
         return 0.0

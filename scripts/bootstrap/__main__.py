@@ -7,14 +7,17 @@ import os
 import shutil
 import sys
 
-NEEDED = (3, 11)
+NEEDED = (3, 14)  # as in .python-version: the newest Python for which every locked package has a wheel
+NAMES = ("python3.14", "python3.15")
 
 
-def newer_python():
+def better_python():
     # type: () -> str | None
-    """Return the path of a Python that is new enough, or None."""
-    for minor in range(14, NEEDED[1] - 1, -1):
-        found = shutil.which("python3." + str(minor))
+    """Return the path of a Python on PATH that fits better than the running one, or None."""
+    for name in NAMES:
+        if name == "python" + str(sys.version_info[0]) + "." + str(sys.version_info[1]):
+            break
+        found = shutil.which(name)
         if found:
             return found
     return None
@@ -23,13 +26,13 @@ def newer_python():
 def main():
     # type: () -> int
     """Run the steps of the given command; return 0 when the machine is ready."""
+    other = better_python()
+    if other:
+        os.execv(other, [other] + sys.argv)
     if sys.version_info < NEEDED:
-        other = newer_python()
-        if other:
-            os.execv(other, [other] + sys.argv)
         sys.stderr.write(
-            "Anywhere needs Python 3.11 or newer; this is " + sys.version.split()[0] + ".\n"
-            "Install it (Debian: apt-get install python3 python3-venv) or name one: make run PYTHON=/path/to/python3\n"
+            "Anywhere needs Python 3.14; this is " + sys.version.split()[0] + ".\n"
+            "Install it (uv python install 3.14) or name one: make run PYTHON=/path/to/python3.14\n"
         )
         return 1
     import platforms

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from anywhere.launcher.steps import Progress, clean_environment, hash_of_files, run, stamp_is, write_stamp
-from node import provide_node
+from anywhere.launcher.steps import Progress, hash_of_files, run, stamp_is, write_stamp
+from node import require_node
 from paths import Paths
 
 LEFT_OUT = {"node_modules", "dist", "coverage", ".tanstack", ".vite"}
@@ -39,14 +39,14 @@ def build_if_changed(paths: Paths, progress: Progress) -> str | None:
     stamp = paths.frontend / "dist" / ".anywhere-sources"  # every build empties the folder, also one started by hand
     if stamp_is(stamp, wanted) and (paths.frontend / "dist" / "index.html").exists():
         return None
-    provide_node(paths, progress)
+    require_node(paths)
     install_node_packages(paths, progress)
     progress.show("building")
     run(
         ["npm", "run", "build"],
         progress,
         cwd=paths.frontend,
-        env=environment(paths),
+        env={"CI": "1"},
         do="Fix the error above, then run this again. To repeat only the build: (cd frontend && npm run build)",
         describe=lambda line: "building",
     )
@@ -66,17 +66,12 @@ def install_node_packages(paths: Paths, progress: Progress) -> str | None:
         ["npm", "ci", "--no-audit", "--no-fund", "--ignore-scripts"],
         progress,
         cwd=paths.frontend,
-        env=environment(paths),
+        env={"CI": "1"},
         do="Check the network (npm needs its registry), then run this again.",
         describe=lambda line: "npm ci",
     )
     write_stamp(stamp, wanted)
     return "installed"
-
-
-def environment(paths: Paths) -> dict[str, str]:
-    """Return the environment for npm, our own Node first on PATH."""
-    return {"PATH": f"{paths.bin}{os.pathsep}{clean_environment(None).get('PATH', os.defpath)}", "CI": "1"}
 
 
 def sources_of(folder: Path) -> Iterator[Path]:

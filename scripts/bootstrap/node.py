@@ -1,35 +1,35 @@
-"""Node and npm: the ones on PATH when they are new enough, else the pinned ones from their wheel."""
+"""Node.js and npm, which build and test the browser app."""
 
 import re
 import shutil
 import subprocess
 from pathlib import Path
 
-from anywhere.launcher.steps import Progress, run
-from packages import install
+from anywhere.launcher.steps import StepFailed
 from paths import Paths
 
-NEEDED_MAJOR = 22
+NEEDED_MAJOR = 26
 
 
-def provide_node(paths: Paths, progress: Progress) -> str | None:
-    """Put node, npm and npx into ANYWHERE_HOME/bin; None when they are there or new enough ones are on PATH."""
-    if major_of(shutil.which("node", path=str(paths.bin))) >= NEEDED_MAJOR:
-        return None
-    on_path = shutil.which("node")
-    if major_of(on_path) >= NEEDED_MAJOR and shutil.which("npm"):
-        return f"{on_path} is used"
-    folder = paths.home / "node"
-    progress.show("fetching Node")
-    run([paths.maker or paths.python, "-m", "venv", "--clear", "--without-pip", folder], progress, do="Run this again.")
-    do = f"Check the network, or put Node {NEEDED_MAJOR} or newer on PATH, then run this again."
-    install(paths, folder / "bin" / "python", [paths.root / "requirements" / "node.txt"], progress, do)
-    paths.bin.mkdir(parents=True, exist_ok=True)
-    for name in ("node", "npm", "npx"):
-        link = paths.bin / name
-        link.unlink(missing_ok=True)
-        link.symlink_to(folder / "bin" / name)
-    return "Node from its wheel"
+def require_node(paths: Paths) -> None:
+    """Raise StepFailed unless npm and a Node.js that is new enough are on PATH."""
+    remove_own_node(paths)
+    major = major_of(shutil.which("node"))
+    if major < NEEDED_MAJOR or not shutil.which("npm"):
+        found = "no Node.js" if not major else f"Node.js {major}" if major < NEEDED_MAJOR else "no npm"
+        raise StepFailed(
+            f"The browser app is built with Node.js {NEEDED_MAJOR} or newer and npm, and PATH has {found}",
+            "Install it (https://nodejs.org/en/download), then run this again.",
+        )
+
+
+def remove_own_node(paths: Paths) -> None:
+    """Remove the older Node.js that releases up to 0.4.0 put into ANYWHERE_HOME, which `make` has first on PATH."""
+    for link in (paths.bin / name for name in ("node", "npm", "npx")):
+        if link.is_symlink() and link.readlink().parts[-3:-1] == ("node", "bin"):
+            link.unlink(missing_ok=True)
+    if (paths.home / "node" / "pyvenv.cfg").exists():
+        shutil.rmtree(paths.home / "node", ignore_errors=True)
 
 
 def major_of(program: str | None) -> int:
@@ -38,7 +38,7 @@ def major_of(program: str | None) -> int:
         return 0
     try:
         answer = subprocess.run([program, "--version"], capture_output=True, text=True, timeout=20, check=False)
-    except (OSError, subprocess.TimeoutExpired):
+    except OSError, subprocess.TimeoutExpired:
         return 0
     match = re.match(r"v(\d+)\.", answer.stdout.strip())
     return int(match.group(1)) if match else 0

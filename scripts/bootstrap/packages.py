@@ -5,15 +5,15 @@ import hashlib
 import os
 import re
 import sys
-import tempfile
 from contextlib import suppress
 from pathlib import Path
 
-from anywhere.launcher.helm import with_pip
 from anywhere.launcher.steps import Progress, StepFailed, run, stamp_is, write_stamp
 from paths import Paths
 
+VERSION = f"python{sys.version_info.major}.{sys.version_info.minor}"
 INSTALL_AGAIN = "Check the network (pip needs a package index, PIP_INDEX_URL names another), then run this again."
+OTHER_PYTHON = "If a package has no wheel for this Python, put python3.14 on PATH (uv python install 3.14)."
 # The files list every package, so there is nothing to resolve. Python compiles a module when it is first imported:
 # compiling all of them takes longer than the rest of the installation, and most are never imported.
 INSTALL = ("install", "--require-hashes", "--no-deps", "--no-compile")
@@ -26,8 +26,8 @@ UV_VARIABLES = {
 
 
 def make_environment(paths: Paths, progress: Progress) -> str | None:
-    """Make the virtual environment, with uv if it can be had; None when it is there."""
-    if paths.python.exists() and works(paths.python):
+    """Make the virtual environment, with uv if it can be had; None when it is there, for this version of Python."""
+    if works(paths.python) and (paths.venv / "lib" / VERSION).is_dir():
         return None
     progress.show("creating it")
     run(
@@ -61,22 +61,21 @@ def install_packages(paths: Paths, files: list[str], stamp: str, progress: Progr
     if stamp_is(stamp_file, digest.hexdigest()):
         return None
     total = sum(line[:1].isalnum() and "==" in line for path in requirements for line in path.open())
-    install(paths, paths.python, requirements, progress, INSTALL_AGAIN)
+    install(paths, requirements, progress)
     write_stamp(stamp_file, digest.hexdigest())
     return f"{total} packages"
 
 
-def install(paths: Paths, target: Path, requirements: list[Path], progress: Progress, do: str) -> None:
-    """Install requirement files for the Python `target`: with uv, which is five times as fast, or else with pip."""
+def install(paths: Paths, requirements: list[Path], progress: Progress) -> None:
+    """Install requirement files: with uv, which is five times as fast, or else with pip."""
+    do = INSTALL_AGAIN if VERSION == "python3.14" else f"{OTHER_PYTHON} Otherwise: {INSTALL_AGAIN}"
     arguments = [*INSTALL, *(part for path in requirements for part in ("-r", path))]
     uv = paths.venv / "bin" / "uv"
     with suppress(StepFailed):  # pip tries next, and it is pip's error that a person reads
         if uv.exists() and (variables := uv_variables(paths.python, progress)) is not None:
-            run([uv, "--no-config", "pip", *arguments, "--python", target], progress, do=do, env=variables)
+            run([uv, "--no-config", "pip", *arguments, "--python", paths.python], progress, do=do, env=variables)
             return
-    with tempfile.TemporaryDirectory() as scratch:
-        python = with_pip(paths.maker or paths.python, Path(scratch), progress)
-        run([python, "-m", "pip", "--python", target, *arguments, *PIP_OPTIONS], progress, do=do)
+    run([paths.python, "-m", "pip", *arguments, *PIP_OPTIONS], progress, do=do)
 
 
 def uv_variables(python: Path, progress: Progress) -> dict[str, str] | None:
@@ -95,10 +94,9 @@ def uv_variables(python: Path, progress: Progress) -> dict[str, str] | None:
 
 def write_paths(paths: Paths) -> None:
     """Put both source roots on the environment's path, and the `anywhere` command into its bin."""
-    version = f"python{sys.version_info.major}.{sys.version_info.minor}"
     folders = [path for path in (paths.venv / "lib").glob("python3*/site-packages")]
     if not folders:
-        raise StepFailed(f"{paths.venv} has no site-packages for {version}", f"Remove {paths.venv}, then run again.")
+        raise StepFailed(f"{paths.venv} has no site-packages for {VERSION}", f"Remove {paths.venv}, then run again.")
     text = f"{paths.root / 'platform'}\n{paths.root}\n"
     for folder in folders:
         target = folder / "anywhere-sources.pth"

@@ -14,11 +14,10 @@ class Paths:
     root: Path
     venv: Path
     home: Path
-    maker: Path | None = None  # the Python that creates environments, if not that of `venv`
 
     @property
     def bin(self) -> Path:
-        """Return the folder of the tools that the steps put in place (helm, kubectl, node, npm)."""
+        """Return the folder of the tools that the steps put in place (helm, kubectl)."""
         return self.home / "bin"
 
     @property

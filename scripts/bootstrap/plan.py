@@ -10,7 +10,7 @@ from browser import provide_chromium
 from conda import provide_programs
 from debian import provide_packages, provide_program
 from frontend import build_frontend, install_node_packages
-from node import provide_node
+from node import require_node
 from packages import install_packages, make_environment
 from paths import Paths, here
 
@@ -58,8 +58,8 @@ def prepare(command: str, paths: Paths) -> int:
 
 
 def node_for_tests(paths: Paths, progress: Progress) -> str | None:
-    """Put Node and the app's packages in place also when the build is up to date; None when they are."""
+    """Put the app's packages in place also when the build is up to date; None when they are."""
     if not (paths.frontend / "package.json").exists():
         return None
-    notes = [provide_node(paths, progress), install_node_packages(paths, progress)]
-    return ", ".join(note for note in notes if note) or None
+    require_node(paths)
+    return install_node_packages(paths, progress)

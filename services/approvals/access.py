@@ -19,9 +19,8 @@ def visible_requests(user: User, org: str) -> QuerySet[HeldRequest]:
     if limit := access.limit_of(user, organization):  # the requests of others may reach any place
         rows = rows.filter(requested_by=user, token=calls.token_of(user))
         rows = rows.filter(created_at__gte=limit.since) if limit.since else rows
-    return rows.annotate(
-        shows_plan=Q(requested_by=user) | Exists(selectors.approvers(organization.pk).filter(user=user))
-    )
+    may_approve = Exists(selectors.approvers(organization.pk).filter(user=user))
+    return rows.annotate(shows_plan=Q(requested_by=user) | Q(may_approve))
 
 
 def get_request(user: User, org: str, request_id: UUID, *, to_decide: bool = False) -> HeldRequest:

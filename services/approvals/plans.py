@@ -13,7 +13,7 @@ from contextvars import ContextVar
 from dataclasses import dataclass, field
 from typing import Any
 
-from django.db.models import Model
+from django.db.models import Model, Q
 
 from anywhere.accounts.models import AuditEntry
 from anywhere.clusters.models import Cluster
@@ -157,7 +157,7 @@ def _of_entry(
         f"{key.replace('_', ' ')}: {value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)}"
         for key, value in sorted(redact.data(facts, service.secret_texts if service else ()).items())
     ]
-    for cluster in (clusters.filter(pk__in=[own]) | clusters.filter(name=detail.get("cluster", ""))).order_by("name"):
+    for cluster in clusters.filter(Q(pk=own) | Q(name=detail.get("cluster", ""))).order_by("name"):
         step = PlannedStep(cluster.name, entry.subject_name, summary, details, operation and operation.changes or ())
         guard = guard_of_changes(service) if service and cluster.pk == own else None
         yield guard or cluster, _with_desired_state(step, edited) if edited else step

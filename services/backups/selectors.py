@@ -155,7 +155,7 @@ def is_archived(service: Service) -> bool:
 def declared(service: Service) -> Mapping[str, Any]:
     """Return the entry of `volumeBackups` that applies. A version without the key uses that of the latest version."""
     latest = service.package.latest
-    definitions = [service.version.definition, latest.definition if latest else {}]
+    definitions: list[dict[str, Any]] = [service.version.definition, latest.definition if latest else {}]
     if archive := declared_archive(service.version):
         if find(effective_values.merged_values(service), archive["enabled"]):
             return {"unsupported": BOUND_ARCHIVE}

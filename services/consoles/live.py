@@ -191,7 +191,7 @@ async def _clean_up(keeper: InteractiveCommand, signs: Any) -> None:
                 await keeper.end_input()
                 async for _ in keeper.output():
                     pass
-    except (GatewayError, TimeoutError):
+    except GatewayError, TimeoutError:
         pass
     finally:
         await signs.aclose()

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from django.utils.module_loading import import_string
 
@@ -35,10 +35,8 @@ if TYPE_CHECKING:
     from services.core.models import Service
     from services.core.operations.release.desired_release import DesiredRelease
 
-Function = TypeVar("Function")
 
-
-class Point(Generic[Function]):
+class Point[Function]:
     """An extension point. Iterating over it yields its functions, which are imported at the first use."""
 
     def __init__(self, *paths: str) -> None:

@@ -53,7 +53,7 @@ def example_request(service: Service, user: User) -> Any:
                     if len(text := text + part) > EXAMPLE_BYTES:
                         return None
         return json.loads(text)
-    except (AppError, ValueError, RecursionError):
+    except AppError, ValueError, RecursionError:
         return None
 
 

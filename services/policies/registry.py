@@ -10,7 +10,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
-from typing import Any, ClassVar, Literal, TypeVar
+from typing import Any, ClassVar, Literal
 
 from anywhere.accounts.access import To
 from anywhere.clusters.gateways import Gateways
@@ -120,10 +120,9 @@ class PolicyKind(ABC):
 
 
 _kinds: dict[str, PolicyKind] = {}
-KindClass = TypeVar("KindClass", bound=type[PolicyKind])
 
 
-def register(kind: KindClass) -> KindClass:
+def register[KindClass: type[PolicyKind]](kind: KindClass) -> KindClass:
     """Register the decorated kind."""
     _kinds[kind.name] = kind()
     return kind

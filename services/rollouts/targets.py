@@ -6,6 +6,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
+from django.db.models import Q
+
 from anywhere.lib.errors import AppError
 from catalog.access import check_verified
 from catalog.models import ListedVersion, Version, VersionState
@@ -79,7 +81,7 @@ def _package_versions(service: Service) -> list[str]:
     rows = Version.objects.filter(package=service.package_id, state=VersionState.LISTED)
     rows = rows.exclude(metadata__contains={"deprecated": True})
     followed = rows.filter(release_channels=service.channel_id) if service.channel_id else rows
-    offered = followed.filter(is_staged=False) | rows.filter(pk__in=[service.staged_id])
+    offered = followed.filter(is_staged=False) | rows.filter(Q(pk=service.staged_id))
     return list(offered.values_list("version", flat=True))
 
 

@@ -86,5 +86,5 @@ def _schedule(service: Service, name: str, expression: str, zone: str, now: date
     try:
         coming = [] if service.suspension else cron.next_runs(expression, zone, now, 1)
         return RunSchedule(name, expression, zone, cron.in_words(expression), next(iter(coming), None))
-    except (CronSimError, ValueError, OSError, ZoneInfoNotFoundError):  # Kubernetes knows more forms, such as @daily
+    except CronSimError, ValueError, OSError, ZoneInfoNotFoundError:  # Kubernetes knows more forms, such as @daily
         return RunSchedule(name, expression, zone, expression)

@@ -106,7 +106,7 @@ def _usual_pod_starts_at_the_end(run: Run) -> Iterator[None]:
     is_waiting = False
     try:
         yield
-    except (CheckAgain, RetryLater, WaitFor):
+    except CheckAgain, RetryLater, WaitFor:
         is_waiting = True
         raise
     finally:

@@ -85,7 +85,7 @@ def _applied(service: Service) -> list[Object]:
     try:
         with open_cluster(access_of(service.cluster)) as gateways:
             return gateways.helm.manifest(service.name, service.namespace)
-    except (GatewayError, ClusterNotReady):
+    except GatewayError, ClusterNotReady:
         return []
 
 

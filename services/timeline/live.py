@@ -136,7 +136,7 @@ class _Reading:
                 is_whole = await self._read(one, run, log)
         except TimeoutError:
             is_whole = False
-        except (NotFound, Invalid):
+        except NotFound, Invalid:
             return
         if not run.is_previous:
             self.killed_at[one.place] = log.killed_at

@@ -329,7 +329,7 @@ class ClusterWatch:
             for source in [one for one in self.sources if one.resource.namespaced]:
                 try:
                     await list_all(self.stream, source, self, namespace)
-                except (Forbidden, NotFound):
+                except Forbidden, NotFound:
                     continue
 
     async def _evaluate_dirty(self) -> None:

@@ -80,7 +80,7 @@ class Follower:
             try:
                 await self._follow()
                 forbidden_wait = FIRST_WAIT
-            except (Forbidden, NotFound):
+            except Forbidden, NotFound:
                 self.version = ""
                 self.sink.on_forbidden(self.source.kind)
                 await asyncio.sleep(forbidden_wait * random.uniform(0.8, 1.2))

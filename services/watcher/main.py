@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from datetime import UTC, datetime
 from itertools import islice
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID, uuid4
 
 from django.db import Error as DatabaseError
@@ -29,7 +29,6 @@ from services.watcher.release_cache import ReleaseCache
 from services.watcher.writer import Reachability, ServiceEvent
 
 logger = logging.getLogger(__name__)
-T = TypeVar("T")
 
 BATCH = 500
 STEP = 20  # clusters that are claimed, read or marked as observed at a time
@@ -71,7 +70,7 @@ class Watcher:
         self._last_reachability: dict[UUID, Reachability] = {}
         self._heartbeat_at = self._reachability_at = self._cleanup_at = 0.0
 
-    async def _db(self, call: Callable[..., T], *args: Any, thread: ThreadPoolExecutor | None = None) -> T:
+    async def _db[T](self, call: Callable[..., T], *args: Any, thread: ThreadPoolExecutor | None = None) -> T:
         def connected() -> T:
             close_old_connections()
             return call(*args)

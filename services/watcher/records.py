@@ -77,7 +77,7 @@ def services_by_cluster(clusters: Iterable[UUID]) -> dict[UUID, list[tuple[Watch
     found: dict[UUID, list[tuple[WatchedService, ShownHealth]]] = {cluster: [] for cluster in clusters}
     revisions = Revision.objects.filter(service=OuterRef("pk"))
     present = Service.objects.filter(state=ServiceState.PRESENT, cluster_id__in=list(found))
-    rows = present.annotate(was_applied=Exists(revisions)).values_list(
+    rows: QuerySet[Service, Any] = present.annotate(was_applied=Exists(revisions)).values_list(
         "id", "cluster_id", "namespace", "name", "applied_generation", "created_at",
         "verdict", "health_code", "reason", "health_since", "operation__state", "operation__kind",
         "operation__error__title", "release", "was_applied", "version_id", "package__latest_id",

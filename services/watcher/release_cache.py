@@ -37,7 +37,7 @@ class ReleaseCache:
                         data = json.loads(raw)
                         references = tuple(Reference(*entry) for entry in data["objects"])
                         found[service] = (Manifest(data["revision"], data["version"], references), data["digest"])
-                    except (ValueError, KeyError, TypeError):
+                    except ValueError, KeyError, TypeError:
                         continue
         return found
 

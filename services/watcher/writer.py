@@ -9,7 +9,7 @@ import socket
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, fields, replace
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID, uuid4
 
 from django.db import DataError, connection, transaction
@@ -53,10 +53,10 @@ class ServiceEvent:
     kind: str = "cluster"
 
 
-Row = TypeVar("Row", HealthUpdate, ServiceEvent, Reachability)
+type Observation = HealthUpdate | ServiceEvent | Reachability
 
 
-def write_held(
+def write_held[Row: Observation](
     rows: Sequence[Row], by: Callable[[Sequence[Row]], None], holder: str, epochs: leases.Epochs
 ) -> set[UUID]:
     """Write the rows about clusters that the watcher still holds; return the services or clusters written."""
@@ -79,7 +79,7 @@ def _subject(row: HealthUpdate | ServiceEvent | Reachability) -> UUID:
     return row.cluster if isinstance(row, Reachability) else row.service
 
 
-def write(rows: Sequence[Row], by: Callable[[Sequence[Row]], None]) -> None:
+def write[Row: Observation](rows: Sequence[Row], by: Callable[[Sequence[Row]], None]) -> None:
     """Write the rows in one batch if possible; a row that the database rejects does not block the others.
 
     Invalid text from a cluster causes this: the row is retried without the characters that the database cannot store,
@@ -99,7 +99,7 @@ def write(rows: Sequence[Row], by: Callable[[Sequence[Row]], None]) -> None:
             logger.error("watcher.not_writable", extra=details)
 
 
-def _without_odd_characters(row: Row) -> Row:
+def _without_odd_characters[Row: Observation](row: Row) -> Row:
     given = {one.name: getattr(row, one.name) for one in fields(row)}
     return replace(row, **{name: redact.data(it) for name, it in given.items() if isinstance(it, str | Mapping)})
 

@@ -17,6 +17,7 @@ from anywhere.alerts.operations import outbox
 from anywhere.alerts.rules import messages
 from anywhere.signon import tasks
 from anywhere.signon.models import IdentityProvider, SignUpLink
+from anywhere.web.connections import MailServer
 from services.builds.actions import save_upload
 from tests.support import factories, receivers
 
@@ -29,7 +30,7 @@ def mailbox(settings):
     settings.ALLOW_LOOPBACK_CLUSTERS = settings.ALLOW_PRIVATE_ADDRESSES = False
     settings.HTTP_PROXY = settings.HTTPS_PROXY = ""
     with receivers.mailbox() as box:
-        settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", box.port
+        settings.MAIL_SERVER = MailServer("127.0.0.1", box.port)
         yield box
 
 
@@ -119,7 +120,7 @@ def test_requests_are_limited_for_a_mailbox_and_for_a_network(is_open):
         ("ALLOW_LOOPBACK_CLUSTERS", True),
         ("ALLOW_PRIVATE_ADDRESSES", True),
         ("HTTPS_PROXY", "proxy.test"),
-        ("EMAIL_HOST", ""),
+        ("MAIL_SERVER", MailServer()),
     ],
 )
 def test_a_setting_suspends_sign_up_and_keeps_it_off(mailbox, is_open, settings, name, value):

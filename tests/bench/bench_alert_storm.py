@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from datetime import timedelta
 from typing import Any
 
+from anywhere.web.connections import MailServer
 from tests.bench.result import Result
 from tests.support import receivers
 
@@ -26,8 +27,7 @@ def measure() -> Iterator[Result]:
 
     call_command("migrate", verbosity=0)
     with receivers.mailbox() as box, receivers.hook() as hook:
-        settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
-        settings.EMAIL_HOST, settings.EMAIL_PORT, settings.EMAIL_USE_TLS = "127.0.0.1", box.port, False
+        settings.MAIL_SERVER = MailServer("127.0.0.1", box.port)
         settings.ALLOW_LOOPBACK_CLUSTERS = True
         organization = _organization(hook.url)
         began = time.monotonic()

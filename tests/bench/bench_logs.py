@@ -182,7 +182,7 @@ def _stream(client: Any, service: str) -> Read:
 
     def texts() -> Iterator[str]:
         with client.stream("GET", address, headers=headers) as answer:
-            for line in answer.iter_lines():
+            for line in answer.iter_lines(max_line_length=None):
                 if line.startswith('data: {"lines"'):
                     yield from (one["text"] for one in json.loads(line[6:])["lines"])
 

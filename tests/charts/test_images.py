@@ -205,7 +205,7 @@ def image_values(values: object) -> Iterator[dict]:
 def test_every_image_that_the_project_names_is_listed() -> None:
     listed = {f"{entry['image']}:{tag}" for entry in ENTRIES for tag in entry["tags"]}
     named = {one["image"] for one in compose_services().values() if one.get("pull_policy") != "never"}
-    named |= {settings.AGENT_IMAGE, *re.findall(r"ARG BASE=(\S+)", (REPOSITORY / "Dockerfile").read_text())}
+    named |= {settings.AGENT_IMAGE, *re.findall(r"ARG \w*BASE=(\S+)", (REPOSITORY / "Dockerfile").read_text())}
     assert named <= listed
     files = [*(one.with_name("values.yaml") for one in ROOT.glob("*/package.yaml")), *ROOT.glob("*/plans/*.yaml")]
     for file in [*files, *ROOT.glob("stacks/*.yaml")]:

@@ -118,7 +118,7 @@ def test_an_administrators_kubeconfig_registers_the_cluster_and_is_not_needed_ag
 def is_refused(kubernetes: KubernetesGateway) -> bool:
     try:
         kubernetes.list("v1/pods", "default")
-    except (Unauthorized, Forbidden):
+    except Unauthorized, Forbidden:
         return True
     return False
 

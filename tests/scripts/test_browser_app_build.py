@@ -10,7 +10,7 @@ import pytest
 
 from anywhere.launcher.paths import ROOT, Home
 from anywhere.launcher.programs import copy_browser_app
-from anywhere.launcher.steps import Progress
+from anywhere.launcher.steps import Progress, StepFailed
 
 # Like Vite, it empties dist and names a script after its content.
 NPM = '[ "$1" = ci ] || { rm -rf dist; sleep 0.1; mkdir dist; cp index.html dist; touch "dist/$(cat index.html).js"; }'
@@ -26,7 +26,7 @@ def build(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[str], st
     (tmp_path / "frontend").mkdir()
     for name in ("package.json", "package-lock.json", "index.html"):
         (tmp_path / "frontend" / name).write_text("old")
-    for name, script in {"node": "echo v24.0.0", "npm": NPM}.items():
+    for name, script in {"node": "echo v26.0.0", "npm": NPM}.items():
         (tmp_path / name).write_text(f"#!/bin/sh\n{script}\n")
         (tmp_path / name).chmod(0o755)
     monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
@@ -51,3 +51,22 @@ def test_a_portal_keeps_its_files_through_a_rebuild_until_its_next_start(build, 
     assert {path.name for path in home.browser_app.iterdir()} == {"index.html", "old.js"}
     copy_browser_app(home, dist)
     assert {path.name for path in home.browser_app.iterdir()} == {"index.html", "new.js"}
+
+
+def test_an_older_node_is_refused_with_the_version_that_is_needed(build, tmp_path):
+    (tmp_path / "node").write_text("#!/bin/sh\necho v24.19.0\n")
+    with pytest.raises(StepFailed, match="Node.js 26 or newer.*has Node.js 24"):
+        build("first")
+
+
+def test_the_node_that_a_release_put_into_the_home_is_removed(build, tmp_path, monkeypatch):
+    home = tmp_path / "first"
+    (home / "node/bin").mkdir(parents=True)
+    (home / "bin").mkdir()
+    (home / "node/pyvenv.cfg").touch()
+    (home / "node/bin/node").write_text("#!/bin/sh\necho v24.19.0\n")
+    (home / "node/bin/node").chmod(0o755)
+    (home / "bin/node").symlink_to(home / "node/bin/node")
+    monkeypatch.setenv("PATH", str(home / "bin"), prepend=":")
+    assert build("first") == "built"
+    assert [path.name for path in home.rglob("*")] == ["bin"]

@@ -4,6 +4,7 @@ import os
 import runpy
 import subprocess
 import sys
+import tomllib
 from pathlib import Path
 
 import pytest
@@ -11,6 +12,7 @@ import pytest
 from scripts.runner import ROOT
 
 PLATFORMS = runpy.run_path(str(ROOT / "scripts/bootstrap/platforms.py"))
+PYTHON = (ROOT / ".python-version").read_text().strip()
 GLIBC, OTHER = ("glibc", "2.28"), ("", "")
 # uv's name of a platform, what Python reports there, and our wheel's tag for it
 SUPPORTED = [
@@ -34,26 +36,25 @@ runpy.run_path(sys.argv[0], run_name="__main__")
 """
 
 
-def dry_run(target: str, python: str, folder: Path) -> subprocess.CompletedProcess[str]:
+def dry_run(target: str, folder: Path) -> subprocess.CompletedProcess[str]:
     command = [Path(sys.executable).with_name("uv"), "pip", "install", "--dry-run", "--no-deps", "--only-binary=:all:"]
-    command += ["--python-platform", target, "--python-version", python, "--python", sys.executable]
+    command += ["--python-platform", target, "--python-version", PYTHON, "--python", sys.executable]
     command += ["--target", folder, "-r", ROOT / "requirements/run.txt"]
     environment = {**os.environ, "MACOSX_DEPLOYMENT_TARGET": "11.0"}
     return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=200, check=False)
 
 
 @pytest.mark.release("upgrades")
-@pytest.mark.parametrize("python", ["3.11", "3.12", "3.13", "3.14"])
 @pytest.mark.parametrize("target", [target for target, _, _ in SUPPORTED])
-def test_every_locked_package_has_a_wheel_for_a_supported_platform(target, python, tmp_path):
-    done = dry_run(target, python, tmp_path)
+def test_every_locked_package_has_a_wheel_for_a_supported_platform(target, tmp_path):
+    done = dry_run(target, tmp_path)
     assert done.returncode == 0, done.stderr
 
 
 @pytest.mark.release("upgrades")
 @pytest.mark.parametrize("target", [target for target, _, _ in REFUSED])
 def test_a_refused_platform_lacks_a_wheel(target, tmp_path):
-    done = dry_run(target, "3.13", tmp_path)
+    done = dry_run(target, tmp_path)
     assert "No solution found" in done.stderr and "wheels" in done.stderr, done.stderr
 
 
@@ -89,3 +90,10 @@ def test_make_run_connects_only_the_cluster_on_its_command_line(arguments, passe
     environment = {"PATH": os.environ["PATH"], "CLUSTER": "exported-for-another-tool"}
     command = ["make", "-f", ROOT / "Makefile", "run", "PYTHON=printf '%s|'", *arguments]
     assert subprocess.check_output(command, cwd=tmp_path, env=environment, text=True) == f"scripts/bootstrap|{passed}|"
+
+
+def test_the_files_that_name_the_portals_python_agree():
+    needed = runpy.run_path(str(ROOT / "scripts/bootstrap/__main__.py"))["NEEDED"]
+    assert ".".join(map(str, needed)) == PYTHON
+    assert tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["requires-python"] == f">={PYTHON}"
+    assert f"ARG BASE=docker.io/library/python:{PYTHON}-slim" in (ROOT / "Dockerfile").read_text()

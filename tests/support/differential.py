@@ -6,11 +6,10 @@ import random
 import subprocess
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import pytest
 
-T = TypeVar("T")
 FEW = 9  # no choice has more options, so these seeds take each option at least once
 SEEDS = [*range(FEW), *(pytest.param(seed, marks=pytest.mark.release("upgrades")) for seed in range(FEW, 24))]
 
@@ -21,7 +20,7 @@ class Choices:
     def __init__(self, seed: int) -> None:
         self.seed, self.made = seed, dict[str, Any]()
 
-    def pick(self, topic: str, *options: T) -> T:
+    def pick[T](self, topic: str, *options: T) -> T:
         """Return one of the options: in turn for the first seeds, at random for the others."""
         assert len(options) <= FEW
         turn = self.seed + random.Random(topic if self.seed < FEW else f"{topic} {self.seed}").randrange(840)

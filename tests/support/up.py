@@ -19,7 +19,7 @@ OF_THE_CHECKOUT = ("ANYWHERE_", "DATABASE_URL", "REDIS_URL", "DJANGO_", "PYTHON"
 
 
 def clean_environment(**more: str) -> dict[str, str]:
-    """Return a user's shell environment: nothing from this checkout, including its Node and Helm."""
+    """Return a user's shell environment: nothing from this checkout, including its Helm."""
     kept = {name: value for name, value in os.environ.items() if not name.startswith(OF_THE_CHECKOUT)}
     path = [folder for folder in os.environ["PATH"].split(os.pathsep) if not folder.startswith(str(ROOT))]
     return {**kept, "PATH": os.pathsep.join(path), **more}

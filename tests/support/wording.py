@@ -19,8 +19,8 @@ _ONE_AT_A_TIME = threading.Lock()
 @cache
 def _reader() -> subprocess.Popen[str]:
     """Return the program that reads the app's source; it ends with the tests."""
-    node = shutil.which("node") or shutil.which("node", path=ROOT / ".anywhere" / "bin")
-    assert node, "These tests need Node: run `make test`, which installs it."
+    node = shutil.which("node")
+    assert node, "These tests need Node.js on PATH."
     command = [node, str(ROOT / "frontend" / "read-texts.mjs")]
     reader = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8")
     atexit.register(reader.communicate)

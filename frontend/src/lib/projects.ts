@@ -8,7 +8,7 @@ export const projectsQuery = (org: string) =>
     queryKey: ['org', org, 'projects'],
     queryFn: async ({ signal }) => {
       const projects: Project[] = []
-      for (let cursor: string | null = ''; cursor !== null; ) {
+      for (let cursor: string | null = ''; cursor !== null;) {
         const query: { limit: number; cursor: string } = { limit: 200, cursor }
         const page = await api.get('/organizations/{org}/projects/', { path: { org }, query, signal })
         projects.push(...page.results)

@@ -15,7 +15,7 @@ export const providerPackagesQuery = (provider: string) =>
     queryKey: ['provider', provider, 'packages'],
     queryFn: async ({ signal }) => {
       const found: ProviderPackage[] = []
-      for (let cursor: string | null = ''; cursor !== null; ) {
+      for (let cursor: string | null = ''; cursor !== null;) {
         const page: Output<'get', '/providers/{slug}/packages/'> = await api.get('/providers/{slug}/packages/', {
           path: { slug: provider },
           query: { limit: 200, cursor },

@@ -8,7 +8,7 @@ export const sharesQuery = (org: string) =>
     queryKey: ['org', org, 'shares'],
     queryFn: async ({ signal }) => {
       const shares: ClusterShare[] = []
-      for (let cursor: string | null = ''; cursor !== null; ) {
+      for (let cursor: string | null = ''; cursor !== null;) {
         const query: { limit: number; cursor: string } = { limit: 200, cursor }
         const page = await api.get('/organizations/{org}/shares/', { path: { org }, query, signal })
         shares.push(...page.results)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import timedelta
 from functools import partial
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal
 from uuid import UUID
 
 from django.core.exceptions import ValidationError
@@ -31,7 +31,6 @@ NOUNS = {
     Role.MEMBER: "a member or an owner",
     Role.OWNER: "an owner",
 }
-Row = TypeVar("Row", bound=Model)
 USE_INTERVAL = timedelta(minutes=5)
 SWITCH_INTERVAL = timedelta(seconds=30)  # keeps open pages of two organizations from writing on each request
 
@@ -121,7 +120,7 @@ def in_place(model: type[Model], limit: Limit) -> Q:
     return Q(**{path: value for path, value in pairs if path and value})
 
 
-def within_limit(
+def within_limit[Row: Model](
     rows: QuerySet[Row], user: User | None, through: str = "organization", inside: Callable[[Limit], Q] | None = None
 ) -> QuerySet[Row]:
     """Return the rows that no limit of the request hides; `through` is the path from a row to its organization.
@@ -184,7 +183,7 @@ def _signed_in(user: User | None) -> User:
     return user
 
 
-def found(rows: QuerySet[Row]) -> Row:
+def found[Row: Model](rows: QuerySet[Row]) -> Row:
     """Return the first of the rows, or raise NotFoundFault."""
     row = rows.first()
     if row is None:
@@ -192,7 +191,7 @@ def found(rows: QuerySet[Row]) -> Row:
     return row
 
 
-def visible_to(
+def visible_to[Row: Model](
     rows: QuerySet[Row], user: User | None, through: str = "organization", *, applies_limit: bool = False
 ) -> QuerySet[Row]:
     """Return the rows of the person's organizations; `through` is the path from a row to its organization."""
@@ -202,7 +201,7 @@ def visible_to(
     return rows.filter(**{f"{through}__in": open_memberships(user).values("organization")})
 
 
-def get_row(
+def get_row[Row: Model](
     rows: QuerySet[Row],
     user: User | None,
     id: Any,

@@ -20,22 +20,24 @@ from anywhere.lib import redact
 from anywhere.lib.encryption import CannotDecrypt
 
 logger = logging.getLogger(__name__)
+TIMEOUT_SECONDS = 10
 NO_SERVER = "No mail server is set. An administrator sets one under Administration, or with ANYWHERE_EMAIL_URL."
 
 
 def server() -> MailSettings | None:
     """Return the mail server in use; that of the environment is an unsaved row."""
-    if not settings.EMAIL_HOST:
+    given = settings.MAIL_SERVER
+    if not given.host:
         return MailSettings.objects.first()
-    unless_tls = MailSecurity.STARTTLS if settings.EMAIL_USE_TLS else MailSecurity.OFF
+    unless_tls = MailSecurity.STARTTLS if given.is_starttls else MailSecurity.OFF
     row = MailSettings(
-        host=settings.EMAIL_HOST,
-        port=settings.EMAIL_PORT,
-        security=MailSecurity.TLS if settings.EMAIL_USE_SSL else unless_tls,
-        username=settings.EMAIL_HOST_USER,
+        host=given.host,
+        port=given.port,
+        security=MailSecurity.TLS if given.is_tls else unless_tls,
+        username=given.user,
         sender=settings.DEFAULT_FROM_EMAIL,
     )
-    row.password = settings.EMAIL_HOST_PASSWORD or None
+    row.password = given.password or None
     return row
 
 
@@ -67,7 +69,16 @@ def send(message: EmailMessage, id_: str, secret: str = "") -> None:
     message.from_email = via.sender
     message.extra_headers |= {"Message-ID": f"<{id_}@{domain}>", "Auto-Submitted": "auto-generated"}
     is_starttls, is_tls = via.security == MailSecurity.STARTTLS, via.security == MailSecurity.TLS
-    backend = _Backend(via.host, via.port, via.username, password, use_tls=is_starttls, use_ssl=is_tls)
+    backend = _Backend(
+        via.host,
+        via.port,
+        via.username,
+        password,
+        use_tls=is_starttls,
+        use_ssl=is_tls,
+        timeout=TIMEOUT_SECONDS,
+        alias="portal",
+    )
     try:
         backend.send_messages([message])
     except (OSError, ValueError) as error:  # the errors of smtplib and ssl are OSErrors

@@ -48,5 +48,5 @@ def send_test_mail(to: str) -> None:
 
 
 def _check_editable() -> None:
-    if settings.EMAIL_HOST:
+    if settings.MAIL_SERVER.host:
         raise errors.mail_from_environment()

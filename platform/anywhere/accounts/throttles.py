@@ -12,7 +12,6 @@ import logging
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TypeVar
 
 from django.core.cache import cache
 from django.http import HttpRequest
@@ -26,7 +25,6 @@ logger = logging.getLogger(__name__)
 KNOWN_SECONDS = 30 * 24 * 3600
 FAILURE_SECONDS = 3600  # seconds after the last failure
 MAX_WAIT = 900
-T = TypeVar("T")
 
 
 @dataclass(frozen=True)
@@ -47,11 +45,11 @@ ALL_ADDRESSES = FailureLimit(free=20, first_wait=60)
 WRONG_CODES = FailureLimit(free=10, first_wait=5)
 
 
-def _with_fallback(ask: Callable[[], T], otherwise: T) -> T:
+def _with_fallback[T](ask: Callable[[], T], otherwise: T) -> T:
     """Return the result of a cache call; if the cache is down, log it and let sign-in continue unthrottled."""
     try:
         return ask()
-    except (RedisError, OSError):
+    except RedisError, OSError:
         logger.warning("throttle.cache_unavailable")
         return otherwise
 

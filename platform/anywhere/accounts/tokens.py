@@ -59,7 +59,7 @@ class BasicTokenAuthentication(BaseAuthentication):
             return None
         try:
             _, _, token = base64.b64decode(given, validate=True).decode().partition(":")
-        except (binascii.Error, UnicodeDecodeError):
+        except binascii.Error, UnicodeDecodeError:
             raise AuthenticationFailed("The Authorization header is not the base64 of `name:token`.") from None
         return _signed_in(token)
 

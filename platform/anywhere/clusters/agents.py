@@ -42,5 +42,5 @@ def _pending_agent_credentials(cluster_ids: Collection[str]) -> dict[str, dict[s
 
     Call this before reading the clusters: the operation deletes the credential when it sets `through_agent`.
     """
-    rows = Credential.objects.filter(cluster__in=list(cluster_ids), purpose=UPLOADED) if cluster_ids else ()
+    rows = Credential.objects.filter(cluster_id__in=list(cluster_ids), purpose=UPLOADED) if cluster_ids else ()
     return {str(row.cluster_id): secret for row in rows if (secret := row.secret or {}).get("through_agent")}

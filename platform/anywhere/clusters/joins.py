@@ -13,7 +13,7 @@ import json
 import secrets
 from collections.abc import Callable, Mapping
 from datetime import timedelta
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import urlsplit
 
 from django.db import transaction
@@ -38,7 +38,6 @@ from anywhere.lib.errors import AppError
 LIFE = timedelta(minutes=30)
 KEPT = timedelta(days=1)  # for pages that are still open
 CODE_BYTES = 24
-Answer = TypeVar("Answer")
 
 
 def ask(
@@ -199,7 +198,7 @@ def _joined_with_token(join: Join, token: str) -> bool:
     return join.state == JoinState.JOINED and join.seen.get("token") == _digest(token)
 
 
-def _recording_refusal(join: Join, act: Callable[[], Answer]) -> Answer:
+def _recording_refusal[Answer](join: Join, act: Callable[[], Answer]) -> Answer:
     """Call `act`; store and audit a refusal, unless it repeats the previous one, so that the page can show it."""
     try:
         return act()
@@ -247,7 +246,7 @@ def _check_reach(endpoint: Mapping[str, str]) -> None:
         record = _record(endpoint, "unknown")
         with open_cluster(access_with(Cluster(), endpoint_from_record(record))) as gateways:
             gateways.kubernetes.version()
-    except (Unauthorized, Forbidden):
+    except Unauthorized, Forbidden:
         return
     except (AddressRefused, GatewayError) as error:
         raise errors.cluster_out_of_reach(urlsplit(endpoint["server"]).netloc, error.detail) from error

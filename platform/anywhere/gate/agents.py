@@ -61,7 +61,7 @@ class Hello:
         try:
             hello = json.loads(payload)
             return cls(str(hello["token"]), str(hello["digest"])[:64])
-        except (ValueError, KeyError, TypeError, RecursionError):
+        except ValueError, KeyError, TypeError, RecursionError:
             raise StreamBroken("The first message is not that of an agent.") from None
 
 
@@ -287,5 +287,5 @@ def _reason(error: Exception) -> str:
 def _user_in(answer: object) -> str:
     try:
         return str(answer["status"]["userInfo"]["username"])  # type: ignore[index]  # checked by trying
-    except (KeyError, TypeError):
+    except KeyError, TypeError:
         return ""

@@ -60,7 +60,7 @@ class Proxy:
             with suppress(ConnectionError):
                 writer.write(f"HTTP/1.1 {refusal.status} {refusal}\r\nContent-Length: 0\r\n\r\n".encode())
                 await writer.drain()
-        except (OSError, EOFError, TimeoutError, asyncio.LimitOverrunError):
+        except OSError, EOFError, TimeoutError, asyncio.LimitOverrunError:
             pass  # the client disconnected, or is not one of ours
         finally:
             writer.close()
@@ -110,7 +110,7 @@ def read_connect(head: bytes) -> ConnectRequest:
     scheme, _, given = headers.get("proxy-authorization", "").partition(" ")
     try:
         name, _, secret = base64.b64decode(given, validate=True).decode().partition(":")
-    except (binascii.Error, UnicodeDecodeError):
+    except binascii.Error, UnicodeDecodeError:
         name = secret = ""
     if scheme.lower() != "basic" or not hmac.compare_digest(secret.encode(), secret_of(name).encode()):
         raise Refusal(407, "Proxy Authentication Required")

@@ -193,7 +193,7 @@ def processor_seconds(pid: int) -> float:
     """Return the CPU time of a process that has not been reaped yet; 0 if the system does not report it."""
     try:
         fields = Path(f"/proc/{pid}/stat").read_text(encoding="utf-8", errors="replace").rsplit(")", 1)[1].split()
-    except (OSError, IndexError):
+    except OSError, IndexError:
         return 0.0
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
@@ -201,7 +201,7 @@ def processor_seconds(pid: int) -> float:
 def _kill_group(group: int, number: int) -> None:
     try:
         os.killpg(group, number)
-    except (ProcessLookupError, PermissionError):
+    except ProcessLookupError, PermissionError:
         return
 
 

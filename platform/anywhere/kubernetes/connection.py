@@ -9,7 +9,7 @@ import ssl
 import time
 from collections.abc import Callable
 from contextvars import ContextVar, Token
-from typing import Any, Self, TypeVar
+from typing import Any, Self
 from urllib.parse import unquote, urlsplit
 
 from anywhere.kubernetes.endpoint import CheckedEndpoint
@@ -21,7 +21,6 @@ POLL_SECONDS = 0.25  # how often a waiting call checks whether it was cancelled
 MAX_BYTES = 32 * 1024 * 1024
 MAX_HEAD = 16 * 1024
 
-T = TypeVar("T")
 _current: ContextVar[Call] = ContextVar("call")
 
 
@@ -77,7 +76,7 @@ class CallSocket(ssl.SSLSocket):
         """Stay non-blocking: urllib3 sets a timeout per read here, but the call has one deadline for all reads."""
         super().settimeout(0.0)
 
-    def _wait_for(self, operation: Callable[[], T]) -> T:
+    def _wait_for[T](self, operation: Callable[[], T]) -> T:
         call = _current.get()
         while True:
             try:

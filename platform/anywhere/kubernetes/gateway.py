@@ -52,7 +52,7 @@ class KubernetesVersion:
         parts = self.git_version.lstrip("v").split(".")
         try:
             return int(parts[0]), int(parts[1])
-        except (ValueError, IndexError):
+        except ValueError, IndexError:
             return 0, 0
 
 

@@ -63,7 +63,7 @@ def _reason_and_message(answer: Answer) -> tuple[str, str]:
     """Return what the server's Status says, or the HTTP status and the start of the body where there is none."""
     try:
         status = json.loads(answer.body)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         status = None
     if isinstance(status, Mapping) and status.get("kind") == "Status":
         return str(status.get("reason") or ""), redact.text(str(status.get("message") or ""), limit=MAX_MESSAGE)

@@ -69,7 +69,7 @@ def find(environment: Mapping[str, str] = os.environ, k3s: Path = K3S) -> Found:
         for file in dict.fromkeys(files):
             try:
                 documents[file] = _read(file)
-            except (FileNotFoundError, NotADirectoryError):
+            except FileNotFoundError, NotADirectoryError:
                 found.problems += [f"{file}, which KUBECONFIG names, does not exist."] if file in named else []
             except OSError as error:
                 copy = f" Copy it: sudo cat {file} | (umask 077; cat >~/k3s.yaml); export KUBECONFIG=~/k3s.yaml"

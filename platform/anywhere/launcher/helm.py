@@ -154,7 +154,7 @@ def major_of(program: Path) -> int:
             timeout=20,
             check=False,
         )
-    except (OSError, subprocess.TimeoutExpired):
+    except OSError, subprocess.TimeoutExpired:
         return 0
     match = re.match(r"v(\d+)\.", answer.stdout.strip())
     return int(match.group(1)) if match else 0

@@ -54,7 +54,7 @@ def _request(kubeconfig: Path, host: str, until: float) -> Operation:
             record = actions.read_kubeconfig(text, None)
             socket.create_connection((host, record.server.port), 5).close()
             break
-        except (OSError, errors.KubeconfigRefused):
+        except OSError, errors.KubeconfigRefused:
             if time.monotonic() > until:
                 raise
             time.sleep(PAUSE)

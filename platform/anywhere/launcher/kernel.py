@@ -99,7 +99,7 @@ def kill(pid: int, number: int = signal.SIGKILL) -> bool:
     """Send a signal to a process; False when there is none."""
     try:
         os.kill(pid, number)
-    except (ProcessLookupError, PermissionError):
+    except ProcessLookupError, PermissionError:
         return False
     return True
 
@@ -115,6 +115,6 @@ def kill_group(pid: int, number: int = signal.SIGKILL) -> bool:
     """Send a signal to the process group that a child leads; return False when the group is empty."""
     try:
         os.killpg(pid, number)
-    except (ProcessLookupError, PermissionError):
+    except ProcessLookupError, PermissionError:
         return False
     return True

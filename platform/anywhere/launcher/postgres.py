@@ -181,7 +181,7 @@ def stop_server(data: Path) -> None:
     lock = data / "postmaster.pid"
     try:
         pid = int(lock.read_text().splitlines()[0])
-    except (OSError, ValueError, IndexError):
+    except OSError, ValueError, IndexError:
         return
     if is_hidden(pid) and name_of(pid) == "postgres":
         return  # it may be serving this data: with its lock in place, a second server refuses to start

@@ -15,7 +15,7 @@ def missing_for_ready(port: int, host: str = "127.0.0.1", timeout: float = 3.0) 
         connection.request("GET", NEEDED, headers={"Accept": "application/json"})
         answer = connection.getresponse()
         body = answer.read(65_536)
-    except (OSError, http.client.HTTPException):
+    except OSError, http.client.HTTPException:
         return ["the portal does not answer yet"]
     finally:
         connection.close()
@@ -24,5 +24,5 @@ def missing_for_ready(port: int, host: str = "127.0.0.1", timeout: float = 3.0) 
     try:
         checks = json.loads(body).get("checks", {})
         return [f"{name}: {check.get('detail', '')}" for name, check in checks.items() if not check.get("ok")]
-    except (ValueError, AttributeError):
+    except ValueError, AttributeError:
         return [f"/readyz answers {answer.status}"]

@@ -10,7 +10,7 @@ import base64
 import hashlib
 import json
 import os
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
@@ -62,7 +62,13 @@ def version_of(blob: bytes | memoryview | None, *texts: str) -> str:
     return hashlib.sha256(bytes(blob or b"") + json.dumps(texts).encode()).hexdigest()[:16]
 
 
-class SealedField(models.BinaryField):
+if TYPE_CHECKING:
+    _NullableBinaryField = models.BinaryField[bytes | memoryview | None, bytes | memoryview | None]
+else:
+    _NullableBinaryField = models.BinaryField
+
+
+class SealedField(_NullableBinaryField):
     """A binary column whose content is sealed JSON; read and write it through `Sealed` descriptors on the model."""
 
     def __init__(self, **kwargs: Any) -> None:

@@ -125,6 +125,8 @@ def load_all(
                 yield builder.root
                 builder = _Builder(limits, warnings, plain)
     except yaml.YAMLError as error:
+        if getattr(error, "problem", None) == "exceeded maximum nesting depth":  # libyaml reads ahead of its events
+            raise BadYaml(f"It is nested deeper than {limits.depth} levels.", code="yaml.unsafe") from None
         raise _explained(error, text) from None
     except (UnicodeError, RecursionError):
         raise BadYaml("It has characters or nesting that YAML does not allow.") from None

@@ -26,7 +26,7 @@ def unverified(given: str) -> tuple[str, CiRun]:
     try:
         claims = jwt.decode(given, options={"verify_signature": False})
         jwt.get_unverified_header(given)
-    except (jwt.InvalidTokenError, RecursionError):
+    except jwt.InvalidTokenError, RecursionError:
         raise errors.not_a_run_token() from None
     issuer, run = str(claims.get("iss", "")), of_claims(claims)
     if not f"{issuer}{run}{run.ref}{run.commit}".isprintable():

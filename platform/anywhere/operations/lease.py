@@ -250,7 +250,7 @@ class Heartbeat:
                     self._renewed = now
                     if not access.is_still_allowed(self._operation):
                         self.cancelled.set()
-            except (DatabaseError, InterfaceError):
+            except DatabaseError, InterfaceError:
                 logger.warning("operation.heartbeat_failed", extra={"operation": str(self.operation_id)})
 
     def _renew(self) -> bool:
@@ -268,7 +268,7 @@ def check_cancelled(heartbeats: Iterable[Heartbeat]) -> None:
     rows = Operation.objects.filter(pk__in=[heartbeat.operation_id for heartbeat in pending])
     try:
         known = {pk: (epoch, at) for pk, epoch, at in rows.values_list("pk", "epoch", "cancel_requested_at")}
-    except (DatabaseError, InterfaceError):
+    except DatabaseError, InterfaceError:
         logger.warning("operation.cancellation_unknown")
         return
     for heartbeat in pending:

@@ -208,7 +208,7 @@ class Run:
         except Cancelled:
             self._end_step(step, "cancelled")
             raise
-        except (LeaseLost, WaitFor, CheckAgain):
+        except LeaseLost, WaitFor, CheckAgain:
             raise
         except OperationFailed as failure:
             self._end_step(step, "failed", failure.title)

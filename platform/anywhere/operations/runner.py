@@ -99,7 +99,7 @@ def _release_lease(operation: Operation) -> None:
     try:
         if lease.release(operation):
             enqueue(operation.pk)
-    except (DatabaseError, InterfaceError):
+    except DatabaseError, InterfaceError:
         return  # the lease expires automatically
 
 
@@ -110,7 +110,7 @@ def _execute(run: Run) -> str:
     try:
         _call(run)
         run.finish(State.SUCCEEDED)
-    except (LeaseLost, DatabaseError, InterfaceError):
+    except LeaseLost, DatabaseError, InterfaceError:
         raise
     except Cancelled as stop:
         return _finish_cancelled(run, stop)

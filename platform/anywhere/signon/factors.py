@@ -133,7 +133,7 @@ def _check_origin(request: HttpRequest, credential: Any) -> None:
 def _verifying() -> Iterator[None]:
     try:
         yield
-    except (ValidationError, ValueError, TypeError, LookupError, AttributeError, struct.error):
+    except ValidationError, ValueError, TypeError, LookupError, AttributeError, struct.error:
         raise errors.wrong_passkey() from None
 
 

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import Any, TypeVar
+from typing import Any
 
 EVERYBODY = "*"
 GOOGLE = "https://accounts.google.com"  # one issuer for all companies and all private accounts
-Where = TypeVar("Where")
 
 
 @dataclass(frozen=True)
@@ -93,7 +92,7 @@ def _claim(claims: Mapping[str, Any], name: str) -> Any:
     return value
 
 
-def roles_of(groups: Collection[str], mappings: Iterable[tuple[str, Where, int]]) -> dict[Where, int]:
+def roles_of[Where](groups: Collection[str], mappings: Iterable[tuple[str, Where, int]]) -> dict[Where, int]:
     """Return the highest role in each organization that mappings (group, organization, role) give the groups."""
     own = {*groups, EVERYBODY}
     roles: dict[Where, int] = {}

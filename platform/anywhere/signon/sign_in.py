@@ -138,7 +138,7 @@ def _counted(request: HttpRequest, email: str, method: str) -> Iterator[None]:
     attempts.check()
     try:
         yield
-    except (InvalidCredentials, errors.WrongFactor):
+    except InvalidCredentials, errors.WrongFactor:
         attempts.failed()
         if user := User.objects.filter(email=email.strip().lower()).first():
             _audit(request, user, "account.sign_in_failed", method)

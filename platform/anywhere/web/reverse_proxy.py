@@ -12,7 +12,7 @@ import json
 import logging
 import re
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Mapping
-from typing import Any
+from typing import Any, cast
 
 import aiohttp
 from yarl import URL
@@ -136,7 +136,7 @@ class ReverseProxy:
         for pause in (*RESTART_WAIT, None):
             try:
                 return await session.request(scope["method"], url, headers=headers, data=body, allow_redirects=False)
-            except (aiohttp.ClientConnectorError, aiohttp.ConnectionTimeoutError):
+            except aiohttp.ClientConnectorError, aiohttp.ConnectionTimeoutError:
                 if pause is None:
                     raise
                 await asyncio.sleep(pause)
@@ -305,7 +305,7 @@ def __getattr__(name: str) -> ReverseProxy:
     from anywhere.web.sockets import serve as sockets
 
     web_url, proxies = env.text("ANYWHERE_WEB_URL"), env.number("ANYWHERE_PROXIES", 1)
-    proxy = ReverseProxy(web_url, streams, proxies, settings.PUBLIC_URL, sockets=sockets)
+    proxy = ReverseProxy(web_url, cast(Application, streams), proxies, settings.PUBLIC_URL, sockets=sockets)
     heartbeats.start("events", lambda: proxy.open_streams)
     globals()[name] = proxy
     return proxy

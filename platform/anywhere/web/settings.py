@@ -118,10 +118,8 @@ if REDIS_URL:
 else:
     CACHES = {"default": {"BACKEND": "django.core.cache.backends.locmem.LocMemCache"}}
 
-_mail = connections.mail_server(env.text("ANYWHERE_EMAIL_URL", ""))
-EMAIL_HOST, EMAIL_PORT, EMAIL_HOST_USER, EMAIL_HOST_PASSWORD = _mail.host, _mail.port, _mail.user, _mail.password
-EMAIL_USE_SSL, EMAIL_USE_TLS = _mail.is_tls, _mail.is_starttls
-EMAIL_TIMEOUT = 10
+# Not Django's MAILERS, since an administrator can also set the server while the portal runs.
+MAIL_SERVER = connections.mail_server(env.text("ANYWHERE_EMAIL_URL", ""))
 DEFAULT_FROM_EMAIL = env.text("ANYWHERE_EMAIL_FROM", f"Anywhere <anywhere@{urlsplit(PUBLIC_URL).hostname}>")
 
 METRICS_TOKEN = env.text("ANYWHERE_METRICS_TOKEN", "")  # for Prometheus

@@ -3,13 +3,20 @@
 from __future__ import annotations
 
 import gc
+from importlib import import_module
 from pathlib import Path
 from typing import Any
 
-from celery.signals import worker_ready
+from celery.signals import worker_init, worker_ready
 from django.conf import settings
 
 from anywhere.helm import private_dirs
+
+
+@worker_init.connect
+def load_code(**kwargs: Any) -> None:
+    """Import the code of all features now, so that the first operations do not wait for it."""
+    import_module(settings.ROOT_URLCONF)
 
 
 @worker_ready.connect

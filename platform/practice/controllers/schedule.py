@@ -45,7 +45,7 @@ def next_time(schedule: str, after: float, zone: tzinfo = UTC) -> float | None:
         return None
     try:
         minutes, hours, days, months, weekdays = (_field(p, *b) for p, b in zip(parts, _BOUNDS, strict=True))
-    except (ValueError, KeyError):
+    except ValueError, KeyError:
         return None
     weekdays = {day % 7 for day in weekdays}
     moment = datetime.fromtimestamp(after, zone).replace(second=0, microsecond=0) + timedelta(minutes=1)

@@ -160,7 +160,7 @@ def _reproducing(
             values = put(insert_secrets(choice.values, choice.secrets), path, str(number))
             trial = service_choices.validated_choice(choice.version, choice.plan, values)
             objects = render(trial)
-        except (InvalidValues, InvalidChart):
+        except InvalidValues, InvalidChart:
             continue
         if rules.is_closer(stored, objects, rendered, release.namespace):
             choice, rendered = trial, objects

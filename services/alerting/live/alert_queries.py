@@ -84,7 +84,7 @@ class QueryBatcher:
         )
         try:
             return [_series(row) for row in document["data"]["result"]]
-        except (KeyError, TypeError, ValueError):
+        except KeyError, TypeError, ValueError:
             raise errors.not_a_prometheus_answer() from None
 
 

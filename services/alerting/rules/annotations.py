@@ -41,7 +41,7 @@ def _evaluate(code: str, labels: Mapping[str, str], value: float) -> str | None:
     try:
         for function in functions:
             result = _call(function, result)
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         return None
     return result if isinstance(result, str) else number(result)
 

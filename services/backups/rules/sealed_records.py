@@ -38,5 +38,5 @@ def opened(content: bytes, recovery_key: str) -> dict[str, Any] | None:
         data = b64decode(content)
         plain = _cipher(recovery_key).decrypt(data[:NONCE_BYTES], data[NONCE_BYTES:], None)
         return dict(json.loads(zlib.decompressobj().decompress(plain, MOST_BYTES)))
-    except (InvalidTag, ValueError, TypeError, zlib.error):
+    except InvalidTag, ValueError, TypeError, zlib.error:
         return None

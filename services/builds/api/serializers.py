@@ -85,7 +85,7 @@ class BuildSettingsIn(In):
         try:
             if text:
                 ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=found)
-        except (ssl.SSLError, ValueError):
+        except ssl.SSLError, ValueError:
             raise serializers.ValidationError("This is not a certificate in PEM.") from None
         return found
 

@@ -46,7 +46,7 @@ def archive(organization: UUID, recipe: Recipe) -> bytes:
         return archive_of(recipe.files)
     try:
         return bytes(SourceUpload.objects.get(organization=organization, pk=recipe.upload).archive)
-    except (SourceUpload.DoesNotExist, ValidationError):
+    except SourceUpload.DoesNotExist, ValidationError:
         raise BadSource("The uploaded folder is no longer stored. Deploy it again.") from None
 
 

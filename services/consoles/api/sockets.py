@@ -84,7 +84,7 @@ def _control(text: str) -> ConsoleInput:
     """Parse a text message; an unrecognized message counts only as a heartbeat."""
     try:
         control = json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return ConsoleInput()
     if not isinstance(control, dict):
         return ConsoleInput()

@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from django.db import transaction
+from django.db.models import Q
 from django.utils import timezone
 
 from anywhere.accounts.actions import write_audit
@@ -97,7 +98,7 @@ def _take_back_unapplied_change(grant: ManagementGrant) -> None:
     """Drop a provider's change that has not reached the cluster, or the customer's next change would apply it."""
     service = Service.objects.get(pk=grant.service_id)
     own = Operation.objects.filter(pk__in=grant.actions.values("operation"))
-    last = own.filter(pk__in=[service.operation_id]).exclude(state__in=(*LEASED, State.SUCCEEDED))
+    last = own.filter(Q(pk=service.operation_id)).exclude(state__in=(*LEASED, State.SUCCEEDED))
     operation, applied = last.select_for_update().first(), service.revisions.order_by("-number").first()
     if operation is None or applied is None:
         return

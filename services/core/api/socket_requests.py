@@ -40,7 +40,7 @@ def is_from_here(scope: Scope) -> bool:
         return "Authorization" in request.headers
     try:
         return origin in settings.CSRF_TRUSTED_ORIGINS or urlsplit(origin).netloc == request.get_host()
-    except (DisallowedHost, ValueError):
+    except DisallowedHost, ValueError:
         return False
 
 
@@ -62,5 +62,5 @@ class SocketSender:
             return
         try:
             await self._send(message)
-        except (OSError, RuntimeError):  # raised by the server when the client has disconnected
+        except OSError, RuntimeError:  # raised by the server when the client has disconnected
             self.is_gone = True

@@ -18,7 +18,7 @@ def issuers(service: Service) -> list[Issuer]:
         ):  # fmt: skip
             try:
                 rows = gateways.kubernetes.list(f"{CERT_MANAGER}/{resource}", namespace)
-            except (Forbidden, NotFound):
+            except Forbidden, NotFound:
                 continue
             found += sorted(Issuer(kind, str(row["metadata"]["name"])) for row in rows)
     return found

@@ -64,7 +64,7 @@ def log(kubernetes: KubernetesGateway, pod: Object, container: str, tail: int) -
     """Return the last lines of a container's log, not redacted; none if it is gone or has not started."""
     try:
         return kubernetes.logs(pod["metadata"]["namespace"], name_of(pod), container, tail=tail)
-    except (NotFound, Invalid):
+    except NotFound, Invalid:
         return []
 
 

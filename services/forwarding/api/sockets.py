@@ -153,7 +153,7 @@ async def _connect(
     def renew() -> None:
         try:
             actions.note(service, user, id_)
-        except (OperationalError, InterfaceError):
+        except OperationalError, InterfaceError:
             logger.warning("forward.not_recorded", extra={"service": str(service.pk)})
 
     async with ClusterStream(target.access) as cluster:

@@ -78,7 +78,7 @@ def restore_topic(run: Run) -> None:
     """Give a backup to the hook that imports one topic. A stop ends the job, which may be filling the volumes."""
     try:
         _import_topic(run)
-    except (Cancelled, Stopped):
+    except Cancelled, Stopped:
         if not run.is_stop_requested():
             raise
         run.ignore_stops()

@@ -35,6 +35,6 @@ class PodSecrets:
     async def _read(self, name: str) -> set[str]:
         try:
             secret = await self.stream.get(kinds.path("Secret", self.namespace, name))
-        except (Forbidden, NotFound):
+        except Forbidden, NotFound:
             return set()
         return found_secrets.in_objects([{**secret, "kind": "Secret"}])

@@ -72,7 +72,7 @@ def parse_cursor(text: str) -> Cursor | None:
     try:
         for position in positions.values():
             _ = position.moment
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
     return Cursor(int(since), positions)
 

@@ -56,7 +56,7 @@ def level_of(text: str, before: str = "") -> str:
 def _of_json(text: str) -> str:
     try:
         fields = json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return ""
     for key in _JSON_KEYS:
         name = fields.get(key)

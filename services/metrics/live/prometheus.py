@@ -64,7 +64,7 @@ class Source:
             for row in rows:
                 found[int(row["metric"].pop(LABEL))].append(row)
             return [_answered(each, grid) for each in found] if len(rows) <= MOST_TOGETHER else None
-        except (promql.ExpressionRefused, GatewayError, KeyError, TypeError, ValueError):
+        except promql.ExpressionRefused, GatewayError, KeyError, TypeError, ValueError:
             return None
 
     def ask(self, query: Query, of_package: bool, grid: Grid, limit: int = MOST_SERIES) -> QueryResult:
@@ -78,7 +78,7 @@ class Source:
             return QueryResult(problem=f"Prometheus refused this query: {redact.text(error.detail, limit=300)}")
         except GatewayError as error:
             return QueryResult(error=error)
-        except (KeyError, TypeError, ValueError):
+        except KeyError, TypeError, ValueError:
             return QueryResult(error=BadResponse("The response is not from Prometheus."))
 
     def _check(self, query: Query, of_package: bool) -> None:

@@ -102,7 +102,7 @@ async def pass_body(
         async for piece in found.content.iter_any():
             await response.write(piece)
         await response.write_eof()
-    except (aiohttp.ClientError, AppError):
+    except aiohttp.ClientError, AppError:
         if request.transport is not None:
             request.transport.abort()  # so that the client does not mistake a partial body for a complete one
     return response

@@ -99,6 +99,6 @@ def _fills_of_cluster(situation: Situation) -> dict[tuple[str, str], Fill]:
 
     try:
         sizes, free = read("kubelet_volume_stats_capacity_bytes"), read("kubelet_volume_stats_available_bytes")
-    except (GatewayError, LookupError, TypeError, ValueError):
+    except GatewayError, LookupError, TypeError, ValueError:
         return {}
     return {claim: (size - free[claim], size) for claim, size in sizes.items() if claim in free and size > 0}

@@ -104,7 +104,7 @@ def _delete_namespace(run: Run, environment: Environment) -> None:
         if not text_at(found, "metadata", "deletionTimestamp"):
             try:
                 gateways.kubernetes.delete(ref, uid=text_at(found, "metadata", "uid"))
-            except (Forbidden, Invalid):  # by its role, or by an admission policy
+            except Forbidden, Invalid:  # by its role, or by an admission policy
                 return run.skip(NAMESPACE_STEP, NAMESPACE_STAYS)
     if "deleting_since" not in run.checkpoint:
         run.save_checkpoint(deleting_since=run.seconds_spent())

@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import TypeVar
-
-Node = TypeVar("Node")
 
 
-def reached(roots: Iterable[Node], bound_to: Callable[[Node], Iterable[Node]]) -> list[Node]:
+def reached[Node](roots: Iterable[Node], bound_to: Callable[[Node], Iterable[Node]]) -> list[Node]:
     """Return the roots, and then all that they are bound to, directly or not."""
     found = list(roots)
     known = set(found)

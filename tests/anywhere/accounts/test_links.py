@@ -11,6 +11,7 @@ from django.utils import timezone
 
 from anywhere.accounts import invitation_links, tasks
 from anywhere.accounts.models import AuditEntry, IdempotencyRecord, Invitation, Role, User
+from anywhere.web.connections import MailServer
 from tests.support import factories, receivers
 
 pytestmark = pytest.mark.django_db
@@ -29,7 +30,7 @@ def owner():
 @pytest.fixture
 def mailbox(settings):
     with receivers.mailbox() as box:
-        settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", box.port
+        settings.MAIL_SERVER = MailServer("127.0.0.1", box.port)
         yield box
 
 

@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from anywhere.accounts import audit_log
 from anywhere.accounts.models import AuditEntry, MailSettings, Organization
+from anywhere.web.connections import MailServer
 from practice.certificates import server_context
 from tests.support import factories, receivers
 
@@ -155,7 +156,7 @@ def test_an_invalid_mail_setting_is_refused_at_its_field(admin, wrong):
 
 
 def test_the_mail_server_of_the_environment_is_read_only(admin, settings):
-    settings.EMAIL_HOST = "127.0.0.1"
+    settings.MAIL_SERVER = MailServer("127.0.0.1", 25)
     assert admin.get(MAIL).json()["is_from_environment"]
     assert admin.put(MAIL, SERVER).json()["code"] == admin.delete(MAIL).json()["code"] == "mail.from_environment"
 

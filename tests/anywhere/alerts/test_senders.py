@@ -16,6 +16,7 @@ from anywhere.alerts.senders import SENDERS, requests
 from anywhere.alerts.senders.sender import Delivery
 from anywhere.alerts.senders.webhook import new_secret
 from anywhere.lib import outgoing
+from anywhere.web.connections import MailServer
 from tests.support import receivers
 
 pytestmark = pytest.mark.ci
@@ -61,7 +62,7 @@ def hook():
 @pytest.fixture
 def mailbox(settings):
     with receivers.mailbox() as one:
-        settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", one.port
+        settings.MAIL_SERVER = MailServer("127.0.0.1", one.port)
         yield one
 
 

@@ -6,6 +6,7 @@ import pytest
 
 from anywhere.accounts import password_reset
 from anywhere.signon.models import IdentityProvider
+from anywhere.web.connections import MailServer
 from tests.support import factories, receivers
 
 pytestmark = pytest.mark.ci
@@ -24,7 +25,7 @@ def use(link):
 
 def reset_by_mail(person, settings):
     with receivers.mailbox() as box:
-        settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", box.port
+        settings.MAIL_SERVER = MailServer("127.0.0.1", box.port)
         password_reset.mail_reset_link(person.email)
     use(box.last_link())
 

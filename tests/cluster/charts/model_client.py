@@ -177,7 +177,7 @@ class Client:
         return found
 
     @contextmanager
-    def asking(self, threads: int = 2, between: float = 0.05) -> Iterator["Client"]:
+    def asking(self, threads: int = 2, between: float = 0.05) -> Iterator[Client]:
         """Send requests from several threads while the block runs."""
         running = [threading.Thread(target=self._on, args=(between,), daemon=True) for _ in range(threads)]
         for thread in running:

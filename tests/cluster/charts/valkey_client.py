@@ -138,7 +138,7 @@ class ClusterWriter:
             self.accepted.append(time.monotonic())
             node = self.store.get_node_from_key(key)
             copies = self.store.get_redis_connection(node).wait(1, 1000)
-        except (redis.RedisError, redis.exceptions.RedisClusterException):
+        except redis.RedisError, redis.exceptions.RedisClusterException:
             # A new client rediscovers the servers when their old addresses stop responding.
             self.store = by_cluster(self.release)
             raise
@@ -169,7 +169,7 @@ def primary(release: Release, nodes: int = 3) -> int:
     def settled() -> int | None:
         try:
             seen = roles(release)
-        except (redis.RedisError, OSError, TypeError):
+        except redis.RedisError, OSError, TypeError:
             return None
         one = [number for number, role in seen.items() if role == "primary"]
         return one[0] + 1 if len(one) == 1 and "alone" not in seen.values() and len(seen) == nodes else None
@@ -185,7 +185,7 @@ def shards(release: Release, servers: int = 6, copies: int = 1) -> dict[int, int
             seen = {number: direct(release, number) for number in range(len(release.pods()))}
             facts = {number: store.info("replication") for number, store in seen.items()}
             nodes = {number: store.execute_command("CLUSTER NODES").values() for number, store in seen.items()}
-        except (redis.RedisError, OSError, TypeError, IndexError):
+        except redis.RedisError, OSError, TypeError, IndexError:
             return None
         if len(facts) != servers or any(len(known) != servers for known in nodes.values()):
             return None

@@ -51,6 +51,6 @@ def test_thirty_kills_lose_and_double_nothing(
     publish_ledger(api := Api(aw.portal))
     ledgers = [Ledger(api, *sites) for _ in SCENARIOS]
     try:
-        survive(aw.portal, list(map(partial, SCENARIOS, ledgers)), kills=30)
+        survive(aw.portal, list(map(partial, SCENARIOS, ledgers, strict=True)), kills=30)
     finally:
         kubectl("delete", "namespace", *(one.name for one in ledgers), "--wait=false", "--ignore-not-found")

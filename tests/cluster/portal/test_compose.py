@@ -22,7 +22,12 @@ from tests.support.compose import compose_services
 from tests.support.waiting import PATIENCE, wait_for
 
 # Alone: each worker would build the image.
-pytestmark = [pytest.mark.cluster, pytest.mark.release("hosting"), pytest.mark.alone]
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.release("hosting"),
+    pytest.mark.alone,
+    pytest.mark.images("portal-bases"),
+]
 PASSWORD = "correct-horse-battery"
 SERVERS = {"postgres": "docker.io/library/postgres:18.6", "valkey": "docker.io/valkey/valkey:9.1.2"}
 ACCOUNT = 10001

@@ -28,7 +28,12 @@ from tests.support.ingress import gateway
 from tests.support.waiting import wait_for
 
 # Alone: its twelve pods fill two cores, and each worker would build the image.
-pytestmark = [pytest.mark.cluster, pytest.mark.release("hosting"), pytest.mark.alone]
+pytestmark = [
+    pytest.mark.cluster,
+    pytest.mark.release("hosting"),
+    pytest.mark.alone,
+    pytest.mark.images("portal-bases"),
+]
 HOST = "portal.test"
 RESTRICTED = {
     "runAsUser": 1000, "runAsNonRoot": True, "allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]},

@@ -146,6 +146,7 @@ def test_a_warning_ends_with_its_setting(source, words, remedy):
         ({"requirements.txt": "numpy==1.22.0"}, "--language-version 3.10"),
         ({"requirements.txt": 'numpy==1.26.4 ; python_version >= "3.9" and python_version < "4.0"'}, "numpy 1.26.4"),
         ({"requirements.txt": "greenlet==3.2.2", ".python-version": "3.14"}, "newer than greenlet 3.2.2"),
+        ({"requirements.txt": "numpy==2.4.6", ".python-version": "3.15"}, "--language-version 3.14"),
         (render(healthCheckPath="/up?a=1,replicas=0"), r"(--set 'health.path=/up?a=1\,replicas=0')"),
         ({"requirements.txt": "psycopg", "main.py": "A = os.environ['PGHOST']"}, "is bound to none"),
         ({**package(), ".nvmrc": "lts/iron"}, "asks for Node.js 20"),

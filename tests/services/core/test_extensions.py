@@ -34,7 +34,7 @@ def fits(function: Callable[..., Any], signature: Any) -> bool:
     parameters = [hints[name] for name in inspect.signature(function).parameters]
     return (
         len(arguments) == len(parameters)
-        and all(map(is_subtype, arguments, parameters))
+        and all(map(is_subtype, arguments, parameters, strict=True))
         and is_subtype(hints["return"], result or type(None))
     )
 

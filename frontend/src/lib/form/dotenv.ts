@@ -17,7 +17,7 @@ const controls: Record<string, string> = { a: '\x07', b: '\b', f: '\f', n: '\n',
 export function parseDotenv(text: string, { allowsBareNames = false } = {}): [string, string][] | number {
   const whole = text.replace(/\r\n?/g, '\n')
   const variables = new Map<string, string>()
-  for (let rest = whole.replace(ignored, ''); rest !== ''; ) {
+  for (let rest = whole.replace(ignored, ''); rest !== '';) {
     const [line, plainName, quotedName = '', equals, double, single, bare = ''] = entry.exec(rest) ?? []
     if (!line || !(equals || allowsBareNames)) return whole.slice(0, -rest.length).split('\n').length
     const unquoted =

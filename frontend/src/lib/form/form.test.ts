@@ -446,3 +446,17 @@ test('the mask of a stored secret is not validated', () => {
   expect(validateValues(schema, { url: '••••' })).toEqual({})
   expect(Object.keys(validateValues(schema, { url: 'other' }))).toEqual(['url'])
 })
+
+test.each([
+  'http://json-schema.org/schema#',
+  'http://json-schema.org/draft-06/schema#',
+  'https://json-schema.org/draft-07/schema#',
+  'https://json-schema.org/draft/2020-12/schema',
+])('a chart that declares %s is validated, also beside a part of another draft', ($schema) => {
+  const cache = { $schema: 'http://json-schema.org/draft-04/schema#', type: 'object', required: ['a "b"'] }
+  const schema = { $schema, type: 'object', properties: { replicas: { type: 'integer', minimum: 1 }, cache } }
+  expect(validateValues(schema, { replicas: 0, cache: {} })).toEqual({
+    replicas: [formTexts.minimum(1)],
+    'cache.a "b"': [formTexts.missing],
+  })
+})

@@ -1,5 +1,5 @@
 /** A validator for the form library that needs no `eval`, to comply with the strict Content Security Policy. */
-import { Validator } from '@cfworker/json-schema'
+import type { OutputUnit, Validator } from '@cfworker/json-schema'
 import {
   type CustomValidator,
   createErrorHandler,
@@ -17,8 +17,8 @@ import {
   type ValidatorType,
   validationDataMerge,
 } from '@rjsf/utils'
+import { validatorOf } from './validator'
 
-type CfSchema = ConstructorParameters<typeof Validator>[0]
 type Data = Record<string, unknown>
 
 const parts = (pointer: string) =>
@@ -35,7 +35,7 @@ class NoEvalValidator<F extends FormContextType> implements ValidatorType<Data, 
   private of(schema: RJSFSchema): Validator {
     const known = this.cache.get(schema)
     if (known) return known
-    const made = new Validator(schema as CfSchema, '7', false)
+    const made = validatorOf(schema)
     this.cache.set(schema, made)
     return made
   }
@@ -55,12 +55,12 @@ class NoEvalValidator<F extends FormContextType> implements ValidatorType<Data, 
     transformErrors?: ErrorTransformer<Data, RJSFSchema, F>,
     uiSchema?: UiSchema<Data, RJSFSchema, F>,
   ): ValidationData<Data> {
-    const raw = this.rawValidation<{ keyword: string; instanceLocation: string; error: string }>(schema, formData)
+    const raw = this.rawValidation<OutputUnit>(schema, formData)
     let errors: RJSFValidationError[] = (raw.errors ?? [])
       .filter((unit) => !structural.has(unit.keyword))
       .map((unit) => {
         const path = parts(unit.instanceLocation)
-        const missing = unit.keyword === 'required' ? /required property "([^"]+)"/.exec(unit.error)?.[1] : undefined
+        const missing = unit.keyword === 'required' ? unit.params?.missingProperty : undefined
         const property = `.${(missing ? [...path, missing] : path).join('.')}`
         return { name: unit.keyword, property, message: unit.error, stack: `${property} ${unit.error}`, params: {} }
       })
@@ -79,8 +79,8 @@ class NoEvalValidator<F extends FormContextType> implements ValidatorType<Data, 
 
   isValid(schema: RJSFSchema, formData: Data | undefined, root: RJSFSchema): boolean {
     try {
-      const whole = { ...schema, $defs: { ...root.$defs, ...schema.$defs }, definitions: root.definitions } as CfSchema
-      return new Validator(whole, '7').validate(formData ?? null).valid
+      const whole = { ...schema, $defs: { ...root.$defs, ...schema.$defs }, definitions: root.definitions }
+      return validatorOf(whole).validate(formData ?? null).valid
     } catch {
       return false
     }

@@ -1,10 +1,11 @@
 /** Validates values against the package's schema, without eval; plain messages by dotted path. */
 
-import { type OutputUnit, Validator } from '@cfworker/json-schema'
+import type { OutputUnit } from '@cfworker/json-schema'
 import type { Values } from '../../api/types'
 import { resolveRef, type Schema } from './fields'
 import { patternSentence } from './pattern'
 import { formTexts } from './texts'
+import { validatorOf } from './validator'
 
 export type FieldErrors = Record<string, string[]>
 
@@ -125,14 +126,14 @@ export function validateValues(schema: Schema, values: Values): FieldErrors {
     const key = path.join('.')
     if (!errors[key]?.includes(text)) errors[key] = [...(errors[key] ?? []), text]
   }
-  const result = new Validator(schema as ConstructorParameters<typeof Validator>[0], '7', false).validate(values)
+  const result = validatorOf(schema).validate(values)
   for (const unit of result.errors) {
     // An invalid property name is reported once, on its parent.
     if (quiet.has(unit.keyword) || unit.keywordLocation.includes('/propertyNames/')) continue
     const path = pointer(unit.instanceLocation)
     if (isHidden(values, path)) continue
     if (unit.keyword === 'required') {
-      const missing = /required property "([^"]+)"/.exec(unit.error)?.[1]
+      const missing = unit.params?.missingProperty
       add(missing ? [...path, missing] : path, formTexts.missing)
     } else add(path, message(unit, schemaAt(schema, path)))
   }

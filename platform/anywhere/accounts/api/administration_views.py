@@ -151,7 +151,7 @@ class PortalMail(AdministrationView):
     @extend_schema(operation_id="admin_mail_show", responses=bodies.PortalMailOut)
     def get(self, request: ApiRequest) -> Response:
         """Return the mail server, if there is one."""
-        server, is_from_environment = mail.server(), bool(settings.EMAIL_HOST)
+        server, is_from_environment = mail.server(), bool(settings.MAIL_SERVER.host)
         version = version_of(server.password_blob if server and not is_from_environment else None)
         body = {"server": server, "is_from_environment": is_from_environment, "secrets_version": version}
         return self.show(bodies.PortalMailOut, body)

@@ -469,7 +469,7 @@ class Client:
                 answer.read()
                 self._read(answer)
             message: dict[str, str] = {}
-            for line in answer.iter_lines():
+            for line in answer.iter_lines(max_line_length=None):  # a batch of logs is one line
                 name, colon, value = line.partition(":")
                 if name and colon:
                     message[name] = value.strip()

@@ -59,7 +59,7 @@ def _as_text(view: Callable[[HttpRequest], str]) -> Callable[[HttpRequest], Http
             text = view(request)
         except AppError as refused:
             text, status = refused.detail, refused.http_status
-        except (ValidationError, ValueError, RecursionError):
+        except ValidationError, ValueError, RecursionError:
             text, status = "the portal cannot read what the script sent. Get a new command.", 400
         return HttpResponse(text, status=status, content_type="text/plain; charset=utf-8", headers=NO_STORE)
 

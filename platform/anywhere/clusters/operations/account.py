@@ -23,7 +23,7 @@ def cluster_uid(kubernetes: KubernetesGateway) -> str:
     """Return the UID of kube-system, which identifies a cluster; "" when it may not be read."""
     try:
         return str(kubernetes.get(Ref.named("Namespace", "kube-system"))["metadata"].get("uid") or "")
-    except (Forbidden, NotFound):
+    except Forbidden, NotFound:
         return ""
 
 
@@ -73,7 +73,7 @@ def token(kubernetes: KubernetesGateway, plan: rules.AccessRequest, sleep: Calla
     """Return a token of our account: by TokenRequest, or from a Secret where the cluster refuses that."""
     try:
         return kubernetes.token_request(plan.namespace, plan.account, tokens.LIFE_SECONDS)
-    except (Forbidden, NotFound, Invalid):
+    except Forbidden, NotFound, Invalid:
         return _token_from_secret(kubernetes, plan, sleep)
 
 
@@ -97,7 +97,7 @@ def _token_from_secret(
 def _token_in(secret: dict[str, Any]) -> str:
     try:
         return base64.b64decode((secret.get("data") or {}).get("token") or "").decode("ascii")
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         return ""
 
 
@@ -105,7 +105,7 @@ def issue_own_token(kubernetes: KubernetesGateway, owner: tuple[str, str]) -> Ac
     """Return a longer-lived token for the given service account, or None when it may not request one."""
     try:
         return kubernetes.token_request(owner[0], owner[1], tokens.LIFE_SECONDS)
-    except (Forbidden, NotFound, Invalid):
+    except Forbidden, NotFound, Invalid:
         return None
 
 
@@ -125,7 +125,7 @@ def claim(kubernetes: KubernetesGateway, plan: rules.AccessRequest, registration
     ref = Ref.named("ServiceAccount", plan.account, plan.namespace)
     try:
         stored = kubernetes.patch(ref, {"metadata": {"annotations": {rules.REGISTRATION: str(registration)}}})
-    except (Forbidden, NotFound):  # its permissions were reduced; its labels identify it instead
+    except Forbidden, NotFound:  # its permissions were reduced; its labels identify it instead
         return ""
     return ownership.owner_uid(stored, cluster_wide=plan.mode == "cluster")
 

@@ -37,7 +37,7 @@ class InventoryReader:
         """Return all objects of a cluster-scoped resource, or None when they cannot be listed."""
         try:
             return self.kubernetes.list(resource)
-        except (Forbidden, NotFound):
+        except Forbidden, NotFound:
             self.unseen.append(name)
             return None
 
@@ -45,7 +45,7 @@ class InventoryReader:
         """Return the objects of a namespaced resource: of all namespaces, or of the one the access is restricted to."""
         try:
             return self.kubernetes.list(resource, self.namespace or None)
-        except (Forbidden, NotFound):
+        except Forbidden, NotFound:
             self.unseen.append(name)
             return None
 
@@ -125,7 +125,7 @@ def _gateways(reader: InventoryReader, known: Sequence[str] | None) -> list[dict
 def _versions(kubernetes: KubernetesGateway) -> list[str] | None:
     try:
         return list(kubernetes.api_versions())
-    except (Forbidden, NotFound):
+    except Forbidden, NotFound:
         return None
 
 
@@ -134,7 +134,7 @@ def _namespaces(reader: InventoryReader) -> list[dict[str, Any]]:
         return rules.namespaces(reader.list_cluster_wide(kinds.collection("Namespace"), "namespaces") or [])
     try:
         return rules.namespaces([reader.kubernetes.get(Ref.named("Namespace", reader.namespace))])
-    except (Forbidden, NotFound):
+    except Forbidden, NotFound:
         reader.unseen.append("namespaces")
         return [{"name": reader.namespace, "pod_security": "", "terminating": False}]
 

@@ -28,7 +28,7 @@ def remove(run: Run) -> None:
     cluster = cluster_of(run)
     try:
         _remove(run, cluster)
-    except (Cancelled, AppError):
+    except Cancelled, AppError:
         with run.fenced():
             settle(cluster)
         raise

@@ -45,7 +45,7 @@ def decode(text: str, path: str) -> str:
     """Decode a base64 value to text; raise KubeconfigRefused naming the field."""
     try:
         return base64.b64decode("".join(text.split()), validate=True).decode("latin-1")
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         why = (
             "Encode the PEM text in base64." if "-----BEGIN" in text else "It may have been cut off when it was copied."
         )
@@ -132,7 +132,7 @@ def _key(text: str, path: str) -> serialization.SSHCertPrivateKeyTypes:
         raise _refused(
             "encrypted_key", f"The key in {path} is encrypted. Store it without a passphrase.", path
         ) from None
-    except (ValueError, UnsupportedAlgorithm):
+    except ValueError, UnsupportedAlgorithm:
         raise _refused("bad_key", f"The private key in {path} cannot be read.", path) from None
 
 

@@ -267,5 +267,5 @@ def _taint(taint: Mapping[str, Any]) -> dict[str, str]:
 def _number(value: Any) -> float:
     try:
         return number(value)
-    except (ValueError, TypeError, AttributeError):
+    except ValueError, TypeError, AttributeError:
         return 0.0

@@ -206,7 +206,7 @@ def _token_expiry(token: str) -> datetime | None:
     try:
         claims = json.loads(base64.urlsafe_b64decode(parts[1] + "=" * (-len(parts[1]) % 4)))
         return datetime.fromtimestamp(int(claims["exp"]), UTC)
-    except (binascii.Error, ValueError, KeyError, TypeError, OverflowError, OSError, RecursionError):
+    except binascii.Error, ValueError, KeyError, TypeError, OverflowError, OSError, RecursionError:
         return None
 
 

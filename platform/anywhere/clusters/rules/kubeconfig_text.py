@@ -71,7 +71,7 @@ def _encoded(document: Any) -> str:
         return ""
     try:
         return text_files.decode(base64.b64decode("".join(given.split()), validate=True))
-    except (ValueError, text_files.NotText):
+    except ValueError, text_files.NotText:
         return given if "clusters" in given else ""
 
 

@@ -34,6 +34,6 @@ def account_of(token: str) -> tuple[str, str] | None:
     try:
         claims = json.loads(base64.urlsafe_b64decode(parts[1] + "=" * (-len(parts[1]) % 4)))
         subject = str(claims["sub"]).split(":")
-    except (binascii.Error, ValueError, KeyError, TypeError, RecursionError):
+    except binascii.Error, ValueError, KeyError, TypeError, RecursionError:
         return None
     return (subject[2], subject[3]) if len(subject) == 4 and subject[:2] == ["system", "serviceaccount"] else None

@@ -88,7 +88,8 @@ def key_of(request: Request | Any) -> str:
 def _digest(request: Request) -> str:
     """Return an HMAC of the body: bodies hold passwords, which could be guessed from a plain hash."""
     hasher = hmac.new(settings.SECRET_KEY.encode(), b"idempotency", hashlib.sha256)
-    for name, file in sorted(request.FILES.items()):
+    files: dict[str, Any] = dict(request.FILES.items())
+    for name, file in sorted(files.items()):
         hasher.update(name.encode())
         for chunk in file.chunks():
             hasher.update(chunk)

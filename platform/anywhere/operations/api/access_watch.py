@@ -6,7 +6,7 @@ import asyncio
 import logging
 from collections.abc import AsyncGenerator, Awaitable, Callable
 from contextlib import aclosing, suppress
-from typing import Any, Self, TypeVar
+from typing import Any, Self
 from uuid import UUID
 
 from django.db import DatabaseError, InterfaceError
@@ -22,7 +22,6 @@ PAUSE_SECONDS = 1.0  # before the first check and between two, so that short con
 POLL_SECONDS = 15.0  # for what nobody announces, such as an expiry
 FALLBACK_SECONDS = 1.5  # instead, while Valkey or the database is down
 Check = Callable[[], Awaitable[Any]]
-T = TypeVar("T")
 
 
 async def until_revoked(user_id: UUID, check: Check) -> AppError:
@@ -38,12 +37,12 @@ async def until_revoked(user_id: UUID, check: Check) -> AppError:
                 await check()
             except (AppError, APIException) as refusal:
                 return as_app_error(refusal)
-            except (DatabaseError, InterfaceError):
+            except DatabaseError, InterfaceError:
                 logger.warning("access.not_checked")
                 wait = FALLBACK_SECONDS
             await asyncio.sleep(PAUSE_SECONDS)
             with suppress(TimeoutError):
-                async with asyncio.timeout(wait):  # on Python 3.11, `wait_for` can swallow a cancellation
+                async with asyncio.timeout(wait):
                     await announced.wait()
             await hub().reconnect()
 
@@ -66,7 +65,7 @@ class AccessWatch:
     def __exit__(self, *_: object) -> None:
         self._revoked.cancel()
 
-    async def run(self, work: Callable[[], Awaitable[T]]) -> T:
+    async def run[T](self, work: Callable[[], Awaitable[T]]) -> T:
         """Return the result of the work; cancel it and raise the refusal as soon as access ends."""
         if not self._revoked.done():
             try:

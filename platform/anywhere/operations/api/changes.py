@@ -10,7 +10,7 @@ import json
 import logging
 from collections.abc import AsyncGenerator, AsyncIterator, Callable
 from contextlib import asynccontextmanager, suppress
-from typing import NamedTuple, ParamSpec, TypeVar
+from typing import NamedTuple
 from uuid import UUID
 
 from asgiref.sync import sync_to_async
@@ -41,8 +41,6 @@ from anywhere.operations.models import RowChange
 logger = logging.getLogger(__name__)
 POLL_SECONDS = 0.25
 KEEPALIVE_SECONDS = 15.0
-P = ParamSpec("P")
-T = TypeVar("T")
 
 
 class ChangeListener:
@@ -122,7 +120,7 @@ def _read(since: Moment, organizations: set[UUID]) -> tuple[Moment, list[RowChan
     return until, changes.since(since, organizations)
 
 
-async def in_thread(call: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+async def in_thread[**P, T](call: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
     """Return the result of a call that uses the database, made in a thread."""
 
     def with_connection() -> T:

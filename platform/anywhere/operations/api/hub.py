@@ -53,7 +53,7 @@ class Hub:
                 if self._pubsub is not None:
                     try:
                         await self._pubsub.unsubscribe(channel)
-                    except (RedisError, OSError):
+                    except RedisError, OSError:
                         self._disconnected()
 
     async def reconnect(self) -> None:
@@ -76,7 +76,7 @@ class Hub:
             else:
                 async with asyncio.timeout(SUBSCRIBE_SECONDS), self._subscribing:
                     await pubsub.subscribe(channel)
-        except (RedisError, OSError):
+        except RedisError, OSError:
             self._disconnected()
         except asyncio.CancelledError:
             if not self.is_connected:  # the listener left during the attempt; let another repeat it
@@ -88,7 +88,7 @@ class Hub:
             async for message in pubsub.listen():
                 for woken in self._listeners.get(message["channel"].decode(), ()):
                     woken.set()
-        except (RedisError, OSError):
+        except RedisError, OSError:
             logger.warning("live.connection_lost")
         finally:
             if self._pubsub is pubsub:

@@ -109,7 +109,7 @@ def _degraded_on_failure(run: Run, service: Service) -> Iterator[None]:
     """Save what the probe would have found, which an operation that ends here does not reach."""
     try:
         yield
-    except (AppError, Cancelled):
+    except AppError, Cancelled:
         with run.fenced():
             problems.save(service, ProbeResult(ProbeState.WARNING, NOT_IMPORTED))
         raise

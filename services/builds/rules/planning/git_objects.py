@@ -26,7 +26,7 @@ def pack_in(response: bytes) -> bytes:
             if size > 4 and response[at + 4] == 1:
                 parts.append(response[at + 5 : at + size])
             at += size
-    except (ValueError, IndexError):
+    except ValueError, IndexError:
         raise NotRead("The git host's answer cannot be read.") from None
     return b"".join(parts)
 
@@ -35,7 +35,7 @@ def objects(pack: bytes) -> dict[str, bytes]:
     """Return the content of each object by its name."""
     try:
         return dict(_PackReader(pack).objects())
-    except (IndexError, KeyError, ValueError, zlib.error):
+    except IndexError, KeyError, ValueError, zlib.error:
         raise NotRead("The git host's answer cannot be read.") from None
 
 
@@ -58,7 +58,7 @@ def files(found: Mapping[str, bytes], commit: str) -> dict[str, str]:
                     folders.append((f"{folder}{entry}/", name))
                 else:
                     listed[folder + entry] = name if mode.startswith("100") else ""
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         raise NotRead("The git host's answer is incomplete.") from None
     return listed
 

@@ -13,7 +13,7 @@ from services.builds.rules.planning import versions, wheels
 from services.builds.rules.planning.plan import BuildPlan, Pick, WantedVariable
 from services.builds.rules.planning.tree import SourceTree
 
-SERIES = ("3.13", "3.14", "3.12", "3.11", "3.10", "3.9", "3.8")  # the default first
+SERIES = ("3.13", "3.14", "3.15", "3.12", "3.11", "3.10", "3.9", "3.8")  # the default first
 REQUIREMENTS = tuple(f"requirements{name}.txt" for name in ("", "/production", "/prod", "/base"))
 _OTHER_DRIVER = re.compile(r"mysql|mariadb|mssql|oracle")
 # By these, settings allow the app's host. Any is safe while only requests for that host are routed to it.

@@ -137,6 +137,6 @@ def of_archive(archive: bytes, pattern: str) -> SourceTree:
                 if not entry.isdir():
                     end = entry.offset_data + min(entry.size, FILE_BYTES + 1)
                     places[normpath(entry.name)] = slice(entry.offset_data, end) if entry.isreg() else None
-    except (OSError, EOFError, ValueError, RecursionError, tarfile.TarError, zlib.error, ArchiveRefused):
+    except OSError, EOFError, ValueError, RecursionError, tarfile.TarError, zlib.error, ArchiveRefused:
         raise BadSource("The upload is not a complete .tar.gz archive.") from None
     return of_files(places, {path: plain[place] for path in chosen(places, pattern) if (place := places[path])})

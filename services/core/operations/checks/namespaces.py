@@ -69,7 +69,7 @@ def inspect(cluster: Cluster, kubernetes: KubernetesGateway, name: str, there: O
 def _quotas(kubernetes: KubernetesGateway, name: str) -> list[Object]:
     try:
         return kubernetes.list(kinds.collection("ResourceQuota"), name)
-    except (Forbidden, NotFound):
+    except Forbidden, NotFound:
         return []
 
 

@@ -267,7 +267,7 @@ def _live_and_dry_run(
     """
     try:
         there = kubernetes.find(Ref.of(obj))
-    except (Forbidden, NotFound):
+    except Forbidden, NotFound:
         return None, obj
     if there is None:
         return None, obj

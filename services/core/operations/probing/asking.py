@@ -71,7 +71,7 @@ def _run_command(kubernetes: KubernetesGateway, service: Service, entry: Entry, 
         ran = target.run(pod, command, entry.get("timeoutSeconds", probes.SECONDS))
     except CommandTimedOut as error:
         return _command_failed(kubernetes, service, pod, [error.detail])
-    except (Stopped, Forbidden):
+    except Stopped, Forbidden:
         raise
     except GatewayError as error:  # the way to the pod is broken, which says nothing about the service
         return ProbeResult(ProbeState.UNKNOWN, error.detail)
@@ -118,7 +118,7 @@ def _request(kubernetes: KubernetesGateway, service: Service, entry: Entry, valu
         answer = kubernetes.ask_pod(
             service.namespace, pod, port, path, host=probes.host_of(entry, values), seconds=seconds
         )
-    except (Stopped, Forbidden):
+    except Stopped, Forbidden:
         raise
     except GatewayError as error:
         if error.code == "pod.no_response":

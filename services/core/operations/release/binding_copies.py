@@ -49,7 +49,7 @@ def ensured_for_preflight(run: Run, gateways: Gateways, service: Service) -> Ite
         made = ensure(run, gateways, service, "preflight")
     try:
         yield
-    except (OperationFailed, Cancelled, CheckAgain):
+    except OperationFailed, Cancelled, CheckAgain:
         _delete(gateways, service, set(made) - _names_used_by_others(service))
         raise
 
@@ -132,7 +132,7 @@ def read_binding_secret(gateways: Gateways, source: Service, copy: str) -> Objec
         if not ownership.check_owner(gateways.helm, source):
             return None
         found = gateways.kubernetes.find(Ref.named("Secret", original(copy), source.namespace))
-    except (ReleaseNotOwned, Forbidden):
+    except ReleaseNotOwned, Forbidden:
         return None
     is_of_release = text_at(found, "metadata", "annotations", RELEASE_NAME_ANNOTATION) == source.name
     return found if is_of_release or original(copy) == bindings.secret_of(source) else None

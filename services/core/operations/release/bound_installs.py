@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from django.db.models import Q
+
 from anywhere.clusters.gateways import Gateways
 from anywhere.operations.errors import WaitFor
 from anywhere.operations.models import ACTIVE, Operation
@@ -27,7 +29,7 @@ def wait_for_bound_installs(run: Run, gateways: Gateways, service: Service) -> b
 def wait_for_install(run: Run, source: Service, **match: Any) -> None:
     """Raise WaitFor, in a step of its own, while another service has an install with these field values."""
     step = f"bound-{source.pk.hex[-12:]}"
-    install = Operation.objects.filter(pk__in=[source.operation_id], kind="install", state__in=ACTIVE, **match).first()
+    install = Operation.objects.filter(Q(pk=source.operation_id), kind="install", state__in=ACTIVE, **match).first()
     if install:
         run.insert_steps([(step, f"Wait for the install of {source.name}")], before="preflight")
         run.extend_deadline(RESTORE_SECONDS, "bound")

@@ -135,7 +135,7 @@ def shared(gateways: Gateways, changed: Sequence[ChangedDefinition], namespace: 
             continue
         try:
             objects = gateways.kubernetes.list(rules.resource_of(one.live), maximum=MAX_USERS)
-        except (Forbidden, NotFound):
+        except Forbidden, NotFound:
             continue
         users = {obj["metadata"].get("namespace", "") for obj in objects} - {namespace, ""}
         if users:

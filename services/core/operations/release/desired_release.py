@@ -56,7 +56,7 @@ class DesiredRelease:
         """Return what its rendered objects request, counted as for a plan in the catalogue; None if that is unknown."""
         try:
             return at_least_declared(total_requests(objects), self.version.definition, self.merged) if objects else None
-        except (ValueError, TypeError):  # an invalid amount, which the cluster refuses
+        except ValueError, TypeError:  # an invalid amount, which the cluster refuses
             return None
 
     def request(self, description: str = "", timeout_seconds: int = 120) -> ReleaseRequest:

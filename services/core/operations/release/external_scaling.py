@@ -87,7 +87,7 @@ def _autoscaled_workloads(
     scalers = [obj for obj in rendered if obj.get("kind") in AUTOSCALER_KINDS]
     try:
         live = gateways.kubernetes.list(kinds.collection("HorizontalPodAutoscaler"), namespace)
-    except (Forbidden, NotFound):
+    except Forbidden, NotFound:
         live = []
     scalers += [obj for obj in live if not {_key(obj), *_owners(obj)} & leaving]
     targets = [(obj.get("spec") or {}).get("scaleTargetRef") or {} for obj in scalers]

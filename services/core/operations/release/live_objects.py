@@ -91,7 +91,7 @@ def template_claim_names(objects: Sequence[Object]) -> set[str]:
 def _list(kubernetes: KubernetesGateway, resource: str, namespace: str) -> list[Object]:
     try:
         return kubernetes.list(resource, namespace)
-    except (NotFound, Forbidden):
+    except NotFound, Forbidden:
         return []
 
 

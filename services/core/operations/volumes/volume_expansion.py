@@ -99,7 +99,7 @@ def check_storage_classes(gateways: Gateways, growing: Sequence[Growth]) -> None
         name = str(((claim or {}).get("spec") or {}).get("storageClassName") or "")
         try:
             found = gateways.kubernetes.find(Ref.named("StorageClass", name)) if name else None
-        except (Forbidden, NotFound):
+        except Forbidden, NotFound:
             continue
         if found is not None and not found.get("allowVolumeExpansion"):
             raise failures.storage_class_not_expandable(name)

@@ -57,7 +57,7 @@ def _finite_numbers(points: Sequence[Sequence[Any]]) -> Values:
     try:
         numbers = orjson.loads(f"[{','.join([text for _, text in points])}]")
         return numbers if len(numbers) == len(points) and math.isfinite(sum(numbers)) else []
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return []
 
 

@@ -53,5 +53,5 @@ def _beyond(change: str, limit: int | None, allowed: str) -> str:
 def _amount(value: Any) -> float:
     try:
         return quantities.number(value)
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         return 0.0

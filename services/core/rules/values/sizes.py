@@ -122,5 +122,5 @@ def _volumes(definition: Mapping[str, Any]) -> dict[str, str]:
 def _amount(value: Any) -> float:
     try:
         return quantities.number(value)
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         return 0.0

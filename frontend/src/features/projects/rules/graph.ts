@@ -51,7 +51,7 @@ function groupsOf(boxes: Box[]): Box[][] {
 /** Each column has what nothing further right uses, in the order of its users. A circle is cut at its first box. */
 function columnsOf(group: Box[]): Box[][] {
   const columns: Box[][] = []
-  for (let left = group; left.length > 0; ) {
+  for (let left = group; left.length > 0;) {
     const free = left.filter((one) => !left.some((other) => other.uses.includes(one.id)))
     const column = free.length > 0 ? free : left.filter((one) => one.uses.length > 0).slice(0, 1)
     const firstUser = (one: Box) => columns.at(-1)?.findIndex((other) => other.uses.includes(one.id)) ?? 0

@@ -10,7 +10,7 @@ export const openIncidentsQuery = (slug: string) =>
     queryKey: ['provider', slug, 'incidents', 'open'],
     queryFn: async ({ signal }) => {
       const incidents: Incident[] = []
-      for (let cursor: string | null = ''; cursor !== null; ) {
+      for (let cursor: string | null = ''; cursor !== null;) {
         const page: Output<'get', '/providers/{slug}/incidents/'> = await api.get('/providers/{slug}/incidents/', {
           path: { slug },
           query: { open: true, limit: 200, cursor },
