@@ -5,20 +5,22 @@ Standard library only; this first file also parses on older Pythons, so that it 
 
 import os
 import shutil
+import subprocess
 import sys
 
 NEEDED = (3, 14)  # as in .python-version: the newest Python for which every locked package has a wheel
-NAMES = ("python3.14", "python3.15")
+PREFERRED = (NEEDED, (3, 15))
 
 
 def better_python():
     # type: () -> str | None
     """Return the path of a Python on PATH that fits better than the running one, or None."""
-    for name in NAMES:
-        if name == "python" + str(sys.version_info[0]) + "." + str(sys.version_info[1]):
+    for version in PREFERRED:
+        if version == sys.version_info[:2]:
             break
-        found = shutil.which(name)
-        if found:
+        found = shutil.which("python" + ".".join(map(str, version)))
+        check = "import sys; sys.exit(sys.version_info[:2] != " + str(version) + ")"  # a shim of pyenv may not run
+        if found and subprocess.call([found, "-c", check], stderr=subprocess.DEVNULL) == 0:
             return found
     return None
 

@@ -107,11 +107,14 @@ class Portal:
             if not entry.name.isdigit():
                 continue
             try:
-                state = (entry / "stat").read_text().rsplit(")", 1)[1].split()[0]
+                state, parent = (entry / "stat").read_text().rsplit(")", 1)[1].split()[:2]
                 ours = mark in (entry / "environ").read_bytes().split(b"\0")
                 ours = ours or os.readlink(entry / "cwd") == str(self.home / "valkey")  # Valkey overwrites its environ
                 if ours and state != "Z":
-                    found[int(entry.name)] = (entry / "cmdline").read_bytes().replace(b"\0", b" ").decode().strip()
+                    command = (entry / "cmdline").read_bytes()
+                    if b"--multiprocessing-fork" in command:  # granian's worker, which does not name its server
+                        command = Path(f"/proc/{parent}/cmdline").read_bytes() + command
+                    found[int(entry.name)] = command.replace(b"\0", b" ").decode().strip()
             except OSError:
                 continue
         return found

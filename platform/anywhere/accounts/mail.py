@@ -5,6 +5,8 @@ from __future__ import annotations
 import logging
 import smtplib
 import ssl
+from contextlib import suppress
+from email.utils import formataddr, parseaddr
 from typing import Any
 from uuid import uuid4
 
@@ -12,11 +14,13 @@ from celery import current_app
 from django.conf import settings
 from django.core.mail import EmailMessage
 from django.core.mail.backends.smtp import EmailBackend
+from django.utils.encoding import punycode
+from django.utils.functional import cached_property
 from kombu.exceptions import OperationalError
 
 from anywhere.accounts.errors import MailNotSent
 from anywhere.accounts.models import MailSecurity, MailSettings
-from anywhere.lib import redact
+from anywhere.lib import redact, tls_client
 from anywhere.lib.encryption import CannotDecrypt
 
 logger = logging.getLogger(__name__)
@@ -65,9 +69,6 @@ def send(message: EmailMessage, id_: str, secret: str = "") -> None:
         password = via.password or ""
     except CannotDecrypt:
         raise MailNotSent("The mail server's password cannot be decrypted. Enter it again.", retryable=True) from None
-    domain = via.sender.rpartition("@")[2].strip(">") or "localhost"
-    message.from_email = via.sender
-    message.extra_headers |= {"Message-ID": f"<{id_}@{domain}>", "Auto-Submitted": "auto-generated"}
     is_starttls, is_tls = via.security == MailSecurity.STARTTLS, via.security == MailSecurity.TLS
     backend = _Backend(
         via.host,
@@ -80,11 +81,24 @@ def send(message: EmailMessage, id_: str, secret: str = "") -> None:
         alias="portal",
     )
     try:
+        message.from_email, domain = _sender(via.sender)
+        message.extra_headers |= {"Message-ID": f"<{id_}@{domain}>", "Auto-Submitted": "auto-generated"}
         backend.send_messages([message])
     except (OSError, ValueError) as error:  # the errors of smtplib and ssl are OSErrors
         reason, is_temporary = _explain(error)
         hidden = [text for text in (password, secret) if text]
         raise MailNotSent(redact.text(reason, hidden, limit=500), retryable=is_temporary) from None
+    finally:
+        with suppress(OSError):  # after a refused sign-in the connection is still open
+            backend.close()
+
+
+def _sender(typed: str) -> tuple[str, str]:
+    """Return the sender as a strict header, in which a name such as Example Inc. needs quotes, and its domain."""
+    name, address = parseaddr(typed)
+    user, at, domain = address.partition("@")
+    domain = punycode(domain)
+    return formataddr((name, user + at + domain)), domain or "localhost"
 
 
 def _explain(error: Exception) -> tuple[str, bool]:
@@ -109,6 +123,11 @@ def _explain(error: Exception) -> tuple[str, bool]:
 
 class _Backend(EmailBackend):
     """Reports refused recipients. Django discards that result of `sendmail` when one of them was accepted."""
+
+    @cached_property
+    def ssl_context(self) -> ssl.SSLContext:
+        """Return the context that verifies the mail server."""
+        return tls_client.context()
 
     @property
     def connection_class(self) -> type[smtplib.SMTP]:

@@ -18,7 +18,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, urljoin
 
-from anywhere.lib import outgoing
+from anywhere.lib import outgoing, tls_client
 from anywhere.lib.addresses import AddressRefused, host_in_url
 
 if TYPE_CHECKING:  # imported on use: it costs a process 3 MB, and most send nothing
@@ -128,7 +128,7 @@ class HttpClient:
 
         for_users = outgoing.policy(allow_private=self.allow_private)
         route = outgoing.route(target, outgoing.operator_policy() if self.is_for_operator else for_users)
-        tls = ssl.create_default_context() if target.is_tls else ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        tls = tls_client.context() if target.is_tls else ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         if self.ca and target.is_tls:
             tls.load_verify_locations(cadata=self.ca)
         # Not httpx.Client, which logs URLs and keeps cookies.
@@ -205,7 +205,7 @@ def _proxy(target: outgoing.Destination, url: str) -> httpx.Proxy | None:
         return None
     with suppress(httpx.InvalidURL, ValueError):  # their messages may hold the password
         if url.startswith(("http://", "https://")):
-            return httpx.Proxy(url, ssl_context=ssl.create_default_context() if url.startswith("https") else None)
+            return httpx.Proxy(url, ssl_context=tls_client.context() if url.startswith("https") else None)
     raise RequestError(target.netloc, f"cannot be reached: {target.scheme.upper()}_PROXY is not an HTTP proxy's URL.")
 
 

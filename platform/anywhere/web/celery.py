@@ -13,9 +13,7 @@ from anywhere.operations.task_queues import CONTROL, OF_TASK, QUEUES, SENT_AT
 from anywhere.web.schedule import BEAT_SCHEDULE
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "anywhere.web.settings")
-os.environ.setdefault(
-    "CELERY_SKIP_CHECKS", "1"
-)  # Django's system checks fail while the database is away
+os.environ.setdefault("CELERY_SKIP_CHECKS", "1")  # Django's system checks fail while the database is away
 
 app = Celery("anywhere")
 app.config_from_object("django.conf:settings", namespace="CELERY")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import ssl
 from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import parse_qsl, unquote, urlencode, urlsplit, urlunsplit
@@ -13,11 +12,7 @@ from anywhere.lib.env import BadEnvironment
 BROKER_SCHEMES = {
     "redis": "redis", "valkey": "redis", "rediss": "rediss", "valkeys": "rediss", "unix": "unix",
 }  # fmt: skip
-CERTIFICATE_CHECKS = {
-    "required": ssl.CERT_REQUIRED, "CERT_REQUIRED": ssl.CERT_REQUIRED,
-    "optional": ssl.CERT_OPTIONAL, "CERT_OPTIONAL": ssl.CERT_OPTIONAL,
-    "none": ssl.CERT_NONE, "CERT_NONE": ssl.CERT_NONE,
-}  # fmt: skip
+CERTIFICATE_CHECKS = ("required", "optional", "none")
 
 
 def database_settings(url: str) -> dict[str, Any]:
@@ -67,21 +62,27 @@ def broker_url(url: str) -> str:
     if scheme != "rediss":
         return urlunsplit(parts._replace(scheme=scheme)) if scheme != parts.scheme else url
     options = dict(parse_qsl(parts.query))
+    options.setdefault("ssl_exclude_verify_flags", "VERIFY_X509_STRICT")  # see anywhere.lib.tls_client
     requirement = options.setdefault("ssl_cert_reqs", "required")
-    if requirement not in CERTIFICATE_CHECKS:
+    options["ssl_cert_reqs"] = requirement.removeprefix("CERT_").lower()  # Celery's manual has CERT_REQUIRED
+    if options["ssl_cert_reqs"] not in CERTIFICATE_CHECKS:
         raise BadEnvironment(f"ssl_cert_reqs in REDIS_URL is {requirement!r}; it can be required, optional or none.")
     return urlunsplit(parts._replace(scheme=scheme, query=urlencode(options)))
 
 
-def celery_tls(url: str) -> dict[str, object] | None:
-    """Return Celery's `broker_use_ssl` for a broker URL; None without TLS."""
+def celery_broker(url: str) -> tuple[str, dict[str, object] | None]:
+    """Return Celery's `broker_url` and `broker_use_ssl` for a broker URL.
+
+    The options of TLS leave the URL, where Celery would take them all for text.
+    """
     parts = urlsplit(url)
     if parts.scheme != "rediss":
-        return None
-    options = dict(parse_qsl(parts.query))
-    found: dict[str, object] = {"ssl_cert_reqs": CERTIFICATE_CHECKS[options.get("ssl_cert_reqs", "required")]}
-    found |= {name: options[name] for name in ("ssl_ca_certs", "ssl_certfile", "ssl_keyfile") if options.get(name)}
-    return found
+        return url.replace("unix://", "redis+socket://", 1) or "memory://", None
+    from redis.connection import parse_url
+
+    tls = {name: value for name, value in parse_url(url).items() if name.startswith("ssl_")}
+    others = urlencode([(name, value) for name, value in parse_qsl(parts.query) if not name.startswith("ssl_")])
+    return urlunsplit(parts._replace(query=others)), tls
 
 
 @dataclass(frozen=True)

@@ -234,8 +234,7 @@ SPECTACULAR_SETTINGS = {
 }
 
 # Background operations
-CELERY_BROKER_URL = REDIS_URL.replace("unix://", "redis+socket://", 1) if REDIS_URL else "memory://"
-CELERY_BROKER_USE_SSL = connections.celery_tls(REDIS_URL)
+CELERY_BROKER_URL, CELERY_BROKER_USE_SSL = connections.celery_broker(REDIS_URL)
 CELERY_TASK_IGNORE_RESULT = True
 CELERY_TASK_ACKS_LATE = True
 CELERY_TASK_REJECT_ON_WORKER_LOST = True

@@ -118,6 +118,22 @@ def test_a_stored_mail_server_sends_and_a_wrong_setting_is_named(admin):
     assert "No mail server" in admin.post(f"{MAIL}test/").json()["detail"]
 
 
+@pytest.mark.parametrize(
+    ("typed", "name", "address"),
+    [
+        ("Example Inc. <a@example.org>", "Example Inc.", "a@example.org"),
+        ('"Müller, e.V." <a@example.org>', "Müller, e.V.", "a@example.org"),
+        ("a@münchen.example", "", "a@xn--mnchen-3ya.example"),
+    ],
+)
+def test_a_sender_works_as_people_type_it(admin, typed, name, address):
+    with receivers.mailbox() as box:
+        assert admin.put(MAIL, SERVER | {"port": box.port, "sender": typed}).status_code == 200
+        assert admin.post(f"{MAIL}test/").status_code == 204
+    (sender,) = box.mails[0]["From"].addresses
+    assert (sender.display_name, sender.addr_spec) == (name, address)
+
+
 @pytest.mark.filterwarnings("ignore:Session.login_data")
 @pytest.mark.parametrize(("security", "option"), [("starttls", "tls_context"), ("tls", "ssl_context")])
 def test_the_password_goes_only_to_a_server_with_a_trusted_certificate(admin, tmp_path, monkeypatch, security, option):

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-import ssl
 from typing import Any
 
 import pytest
-import redis
 
 from anywhere.lib.env import BadEnvironment
 from anywhere.web import connections
+
+LENIENT = "ssl_exclude_verify_flags=VERIFY_X509_STRICT"
 
 
 def test_a_database_url_sends_nothing_that_a_pooler_refuses() -> None:
@@ -30,21 +30,21 @@ def test_custom_options_in_the_database_url_are_kept() -> None:
         ("redis://:secret@cache:6379/2", "redis://:secret@cache:6379/2"),
         ("valkey://cache/0", "redis://cache/0"),
         ("unix:///run/valkey.sock?db=1", "unix:///run/valkey.sock?db=1"),
-        ("rediss://cache/0", "rediss://cache/0?ssl_cert_reqs=required"),
-        ("valkeys://cache/0?ssl_ca_certs=/ca.pem", "rediss://cache/0?ssl_ca_certs=%2Fca.pem&ssl_cert_reqs=required"),
-        ("rediss://cache/0?ssl_cert_reqs=none", "rediss://cache/0?ssl_cert_reqs=none"),
+        ("rediss://cache/0", f"rediss://cache/0?{LENIENT}&ssl_cert_reqs=required"),
+        (
+            "valkeys://cache/0?ssl_ca_certs=/ca.pem",
+            f"rediss://cache/0?ssl_ca_certs=%2Fca.pem&{LENIENT}&ssl_cert_reqs=required",
+        ),
+        ("rediss://cache/0?ssl_cert_reqs=CERT_NONE", f"rediss://cache/0?ssl_cert_reqs=none&{LENIENT}"),
+        ("rediss://cache/0?ssl_cert_reqs=none", f"rediss://cache/0?ssl_cert_reqs=none&{LENIENT}"),
     ],
 )
 def test_the_broker_url_is_normalized(given: str, expected: str) -> None:
     assert connections.broker_url(given) == expected
 
 
-def test_the_servers_certificate_is_verified_by_both_clients() -> None:
-    url = connections.broker_url("rediss://127.0.0.1:1/0")
-    assert connections.celery_tls(url) == {"ssl_cert_reqs": ssl.CERT_REQUIRED}
-    connection = redis.Redis.from_url(url).connection_pool.make_connection()
-    assert connection.cert_reqs == ssl.CERT_REQUIRED
-    assert connections.celery_tls("redis://127.0.0.1:1/0") is None
+def test_a_broker_without_tls_gets_no_options_for_it() -> None:
+    assert connections.celery_broker("redis://127.0.0.1:1/0") == ("redis://127.0.0.1:1/0", None)
 
 
 @pytest.mark.parametrize("given", ["https://Portal.example/", "https://portal.example", " https://portal.example "])

@@ -21,6 +21,7 @@ from anywhere.cli.lib.completion import Namespace, ServiceName
 from anywhere.cli.lib.errors import FAILED
 from anywhere.cli.lib.session import connected
 from anywhere.cli.services.services import Cluster
+from anywhere.lib import tls_client
 
 SILENT_SECONDS = 45.0  # the server sends a heartbeat every ten seconds
 CHUNK = 32 * 1024
@@ -87,7 +88,7 @@ class _Session:
     def __init__(self, client: Client, path: str, query: dict[str, Any]) -> None:
         self.is_terminal = query["tty"] == "true"
         address = client.http.base_url.join(path).copy_merge_params({k: v for k, v in query.items() if v != ""})
-        context = httpx.create_ssl_context() if address.scheme == "https" else None
+        context = tls_client.context(httpx.create_ssl_context()) if address.scheme == "https" else None
         try:
             self.socket = websocket.create_connection(
                 str(address).replace("http", "ws", 1),

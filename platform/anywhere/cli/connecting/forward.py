@@ -18,6 +18,7 @@ import httpx2 as httpx
 from anywhere.cli.lib import errors, output
 from anywhere.cli.lib.client import Client
 from anywhere.cli.lib.errors import CliError
+from anywhere.lib import tls_client
 
 HOST = "127.0.0.1"
 KEEPALIVE_SECONDS = 20.0  # keep-alive interval: proxies close idle connections
@@ -96,7 +97,7 @@ class Forwarder:
             self.ended.set()  # always release the waiters
 
     async def _run(self) -> None:
-        context = httpx.create_ssl_context() if self.address.startswith("https") else True
+        context = tls_client.context(httpx.create_ssl_context()) if self.address.startswith("https") else True
         connector = aiohttp.TCPConnector(ssl=context, limit=0)
         async with aiohttp.ClientSession(headers=self.headers, connector=connector, trust_env=True) as http:
             async with asyncio.TaskGroup() as group:

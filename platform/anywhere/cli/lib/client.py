@@ -19,6 +19,7 @@ from anywhere.cli.lib import config as configuration
 from anywhere.cli.lib import errors
 from anywhere.cli.lib.errors import FAILED, FINAL, NOT_FOUND, TIMED_OUT, CliError, of_problem
 from anywhere.cli.lib.rate_limits import PatientClient
+from anywhere.lib import tls_client
 
 TIMEOUT = httpx.Timeout(30, connect=10)
 EDIT_ATTEMPTS = 3
@@ -64,7 +65,8 @@ class Client:
         self.fetch: Callable[[dict[str, Any]], None] | None = None  # called on package.not_fetched
         self.retry_until = 0.0  # monotonic time until which an unavailable server is retried
         # Loading the trusted certificates takes longer than a request. Without TLS a context that trusts none will do.
-        verify = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT) if config.server.startswith("http://") else True
+        is_plain = config.server.startswith("http://")
+        verify = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT) if is_plain else tls_client.context(httpx.create_ssl_context())
         address = config.server.rstrip("/") + "/api/v1/"
         self.http = PatientClient(base_url=address, headers=headers, timeout=TIMEOUT, verify=verify)
 

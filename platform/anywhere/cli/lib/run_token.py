@@ -9,6 +9,7 @@ import httpx2 as httpx
 
 from anywhere.cli.lib import errors
 from anywhere.cli.lib.client import TIMEOUT, Client
+from anywhere.lib import tls_client
 
 GITLAB_TOKEN = "ANYWHERE_ID_TOKEN"
 GITHUB_URL, GITHUB_SECRET = "ACTIONS_ID_TOKEN_REQUEST_URL", "ACTIONS_ID_TOKEN_REQUEST_TOKEN"
@@ -35,7 +36,8 @@ def _of_github(audience: str) -> str:
         return ""
     try:
         headers = {"Authorization": f"Bearer {secret}"}
-        answer = httpx.get(f"{address}&audience={quote(audience, safe='')}", headers=headers, timeout=TIMEOUT)
+        url, tls = f"{address}&audience={quote(audience, safe='')}", tls_client.context(httpx.create_ssl_context())
+        answer = httpx.get(url, headers=headers, timeout=TIMEOUT, verify=tls)
         return str(answer.raise_for_status().json()["value"])
     except (httpx.HTTPError, ValueError, KeyError) as error:
         raise errors.no_run_token(type(error).__name__) from None
