@@ -102,6 +102,7 @@ MIDDLEWARE = [
 ROOT_URLCONF = "anywhere.web.urls"
 WSGI_APPLICATION = "anywhere.web.wsgi.application"
 APPEND_SLASH = True
+DEFAULT_AUTO_FIELD = "django.db.models.AutoField"  # as the released tables of apps that name no other
 USE_TZ = True
 TIME_ZONE = "UTC"
 LANGUAGE_CODE = "en"

@@ -14,6 +14,11 @@ from cryptography.x509.oid import NameOID
 
 SSL_REQUEST = bytes.fromhex("0000000804d2162f")  # with which a client of PostgreSQL asks for TLS
 
+SIGNS_CERTIFICATES = x509.KeyUsage(
+    digital_signature=True, key_encipherment=True, key_cert_sign=True, crl_sign=False, content_commitment=False,
+    data_encipherment=False, key_agreement=False, encipher_only=False, decipher_only=False,
+)  # fmt: skip
+
 
 class Authority:
     """Signs server certificates; `certificate` is the CA's own, in PEM."""
@@ -22,6 +27,8 @@ class Authority:
         self._key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
         self._name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, name)])
         made = self._build(self._name, self._key).add_extension(x509.BasicConstraints(True, None), critical=True)
+        made = made.add_extension(SIGNS_CERTIFICATES, critical=True)
+        made = made.add_extension(x509.SubjectKeyIdentifier.from_public_key(self._key.public_key()), critical=False)
         self.certificate = made.sign(self._key, hashes.SHA256()).public_bytes(serialization.Encoding.PEM).decode()
 
     def secret_data(self, names: Iterable[str], addresses: Iterable[str]) -> dict[str, str]:
@@ -29,6 +36,7 @@ class Authority:
         key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
         wanted = [*map(x509.DNSName, names), *(x509.IPAddress(ipaddress.ip_address(each)) for each in addresses)]
         made = self._build(x509.Name([]), key).add_extension(x509.SubjectAlternativeName(wanted), critical=True)
+        made = made.add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(self._key.public_key()), False)
         encoding, format_ = serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8
         files = {
             "tls.crt": made.sign(self._key, hashes.SHA256()).public_bytes(encoding),

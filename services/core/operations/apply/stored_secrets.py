@@ -78,7 +78,7 @@ def save_rendered(service: Service, objects: Sequence[Object]) -> None:
 def _mask_history(service: Service, texts: set[str], paths: Iterable[str] = ()) -> None:
     operations = Operation.objects.filter(subject_id__in=[service.pk, service.stack_id or service.pk])
     prefixed = [name for path in paths for name in (path, f"{service.member}.{path}")]
-    for pk, changes in operations.exclude(changes=None).values_list("pk", "changes"):
+    for pk, changes in operations.filter(changes__isnull=False).values_list("pk", "changes"):
         if (masked := edits.with_masks(changes or [], prefixed)) != changes:
             Operation.objects.filter(pk=pk).update(changes=masked)
     if not texts:
