@@ -43,7 +43,8 @@ lint: tools ## Check the style and format of code and shell scripts, and which p
 types: tools ## Check the types
 	$(SETTINGS) $(PY) -m mypy platform/anywhere platform/practice catalog services scripts setup.py
 
-bench: tools ## Measure Anywhere beside its peers
+bench: ## Measure Anywhere beside its peers
+	@$(PYTHON) scripts/bootstrap release
 	$(PY) -m tests.bench
 
 schema: tools ## Write the API's description, the browser app's types from it, and the generated reference pages

@@ -1,16 +1,27 @@
 """Programs for the release test that Debian does not package, from conda-forge."""
 
 import shutil
+import subprocess
 
 from anywhere.launcher.steps import Progress, run
 from paths import Paths
 
-PACKAGES = {"traefik": "traefik", "gitea": "gitea", "crane": "crane", "java": "openjdk", "go": "go"}  # by program
+PACKAGES = {  # by program
+    "traefik": "traefik", "gitea": "gitea", "crane": "crane", "java": "openjdk", "go": "go",
+    "python3.13": "python=3.13",  # that of the model server's image; KServe runs on no later one
+}  # fmt: skip
+
+
+def is_on_path(name: str) -> bool:
+    """Return whether PATH has a program. pyenv has a shim for each Python, also for those that it would not run."""
+    if not (found := shutil.which(name)) or not name.startswith("python"):
+        return bool(found)
+    return subprocess.run([found, "--version"], capture_output=True, check=False).returncode == 0
 
 
 def provide_programs(paths: Paths, progress: Progress) -> str | None:
     """Link the programs that are not on PATH into the folder of tools; None when all are there."""
-    missing = [name for name in PACKAGES if not shutil.which(name) and not (paths.bin / name).exists()]
+    missing = [name for name in PACKAGES if not is_on_path(name) and not (paths.bin / name).exists()]
     if not missing:
         return None
     installer = shutil.which("micromamba") or shutil.which("conda")

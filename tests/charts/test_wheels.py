@@ -10,6 +10,7 @@ import pytest
 import yaml
 
 from tests.charts.chart import ROOT
+from tests.support.model_processes import image_python
 
 pytestmark = [
     pytest.mark.release("upgrades"),
@@ -34,7 +35,7 @@ def resolving(machine: str, python: str, folder: Path) -> list[str]:
 @pytest.mark.parametrize("python", [PYTHONS[0], PYTHONS[-1]])
 def test_the_model_server_resolves(machine: str, python: str, tmp_path: Path) -> None:
     options = shlex.join(resolving(machine, python, tmp_path))
-    (tmp_path / "python").write_text(RESOLVING.format(python=shlex.quote(sys.executable), options=options))
+    (tmp_path / "python").write_text(RESOLVING.format(python=shlex.quote(str(image_python(tmp_path))), options=options))
     (tmp_path / "python").chmod(0o755)
     (tmp_path / "requirements.txt").write_text("mlflow\n")
     command = ["sh", ROOT / "model-server/files/install.sh", tmp_path / "venv", tmp_path / "requirements.txt"]
@@ -47,5 +48,6 @@ def test_each_pinned_list_has_the_digest_of_a_wheel(machine: str, tmp_path: Path
     of_portal = [ROOT.parent / "requirements" / name for name in ("run.txt", "otel.txt")]
     for path in (*ROOT.glob("*/files/requirements.txt"), *of_portal):
         pip = [sys.executable, "-m", "pip", "install", "--no-deps", "--require-hashes", "-r", str(path)]
-        done = subprocess.run(pip + resolving(machine, "3.13", tmp_path), capture_output=True, text=True, check=False)
+        python = (ROOT.parent / ".python-version").read_text().strip() if path in of_portal else "3.13"
+        done = subprocess.run(pip + resolving(machine, python, tmp_path), capture_output=True, text=True, check=False)
         assert done.returncode == 0, done.stderr

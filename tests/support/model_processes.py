@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import os
 import subprocess
-import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -23,10 +22,16 @@ class ModelNotServed(Exception):
     """The server has ended before it listened. The message is its log."""
 
 
+def image_python(folder: Path) -> Path:
+    """Return a Python with pip in the version of the chart's image, which `make release-test` puts on PATH."""
+    subprocess.run(["python3.13", "-m", "venv", folder / "image"], check=True, timeout=120)
+    return folder / "image/bin/python"
+
+
 def install(folder: Path, *requirements: str) -> Path:
     """Install the server and a model's requirements, and return their Python."""
     (folder / "requirements.txt").write_text("\n".join(["mlflow==3.17.2", *requirements, ""]))
-    path = f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"
+    path = f"{image_python(folder).parent}{os.pathsep}{os.environ['PATH']}"
     command = ["sh", str(FILES / "install.sh"), str(folder / "venv"), str(folder / "requirements.txt")]
     subprocess.run(command, env={**os.environ, **QUIET, "PATH": path}, check=True, timeout=900)
     return folder / "venv/bin/python"

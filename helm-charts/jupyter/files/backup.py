@@ -6,7 +6,6 @@ A backup is a .tar.gz file that is streamed as a multipart upload.
 import contextlib
 import errno
 import fcntl
-import gzip
 import http.client
 import io
 import json
@@ -19,6 +18,7 @@ import sys
 import tarfile
 import time
 import urllib.error
+import zlib
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -153,6 +153,19 @@ class MultipartUpload(io.RawIOBase):
                 ask("DELETE", self.key, {"uploadId": self.upload})
 
 
+class GzipWriter:
+    """Compresses into an upload. After a failed write, gzip.GzipFile would print a traceback when the program ends."""
+
+    def __init__(self, upload: MultipartUpload) -> None:
+        self.upload, self.compressor = upload, zlib.compressobj(3, wbits=31)  # 31: with gzip's header and checksum
+
+    def write(self, data: bytes) -> None:
+        self.upload.write(self.compressor.compress(data))
+
+    def close(self) -> None:
+        self.upload.write(self.compressor.flush())
+
+
 class FixedSizeReader:
     """A reader that returns a fixed number of bytes, even if the file changes while it is read."""
 
@@ -172,7 +185,7 @@ def store() -> None:
     tidy(folder)
     upload, number = MultipartUpload(f"{folder}/{datetime.now(UTC):{NAME}}"), 0
     try:
-        with gzip.GzipFile("", "wb", 3, upload) as packed, tarfile.open(fileobj=packed, mode="w|") as archive:
+        with contextlib.closing(GzipWriter(upload)) as packed, tarfile.open(fileobj=packed, mode="w|") as archive:
             for file in walked(HOME):
                 number += add(archive, file)
         upload.finish()

@@ -40,6 +40,8 @@ pytestmark = [
 USERS = {"images": "pusher", "mirror": "reader", "open": ""}
 MIRROR_LOGIN = auths_of({"mirror.company.test": {"username": "reader", "password": "hush"}})
 FILES = "https://files.company.test"
+# Its programs stand in for those of the images, without its settings: npm's `cafile` would replace the build's CAs.
+THIS_MACHINE = {"PATH": os.environ["PATH"], "npm_config_globalconfig": os.devnull}
 BASES = ("library/python:3.13", "library/node:24", "library/buildpack-deps:trixie-scm")
 
 
@@ -130,7 +132,7 @@ class Company:
                 for one in container["env"]
             }
             done = subprocess.run(
-                list(map(local, container["command"])), env=env | {"PATH": os.environ["PATH"]}, text=True, timeout=120,
+                list(map(local, container["command"])), env=env | THIS_MACHINE, text=True, timeout=120,
                 cwd=local(container.get("workingDir", "/tmp")), stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                 check=False,
             )  # fmt: skip
