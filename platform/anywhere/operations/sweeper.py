@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from django.db.models import Q, Window
+from django.db.models import Exists, OuterRef, Q, Window
 from django.db.models.functions import Now, RowNumber
 
 from anywhere.operations import broker, lease
@@ -25,8 +25,8 @@ def sweep(limit: int = 200) -> int:
     waited = Q(created_at__lt=Now() - GRACE) | Q(created_at__gt=Now() + GRACE)
     due = (Q(next_attempt_at=None) & waited) | lease.is_attempt_due()
     lost = Q(state__in=LEASED, lease_expires_at__lt=Now())
-    running = Operation.objects.filter(state__in=LEASED).exclude(subject_id=None).values("subject_id")
-    waiting = Q(state=State.QUEUED) & ~Q(subject_id__in=running)
+    others = Operation.objects.filter(subject_type=OuterRef("subject_type"), subject_id=OuterRef("subject_id"))
+    waiting = Q(state=State.QUEUED) & ~Exists(others.filter(state__in=LEASED))
     unsent = Operation.objects.filter(due, lost | waiting).exclude(pk__in=broker.queued_ids())
     turn = Window(RowNumber(), partition_by=["organization", "kind"], order_by="created_at")
     found = unsent.annotate(turn=turn).order_by("turn", "created_at").values_list("pk", "kind")[:limit]

@@ -358,6 +358,20 @@ def test_the_sweeper_does_not_resend_an_operation_whose_message_is_still_queued(
     assert sweeper.sweep() == 0
 
 
+@pytest.mark.parametrize(("subject_type", "is_sent"), [("backups", True), ("service", False)])
+def test_the_sweeper_resends_a_lost_backup_while_its_service_changes(kind, celery_sent, subject_type, is_sent):
+    change = asked(kind(both_steps), a_service())
+    lease.acquire(str(change.pk), "worker", 60)
+    queued = Operation.objects.create(
+        kind=change.kind, organization=change.organization, subject_type=subject_type, subject_id=change.subject_id
+    )
+    Operation.objects.update(created_at=Now() - timedelta(minutes=1))
+    lose_messages()
+    celery_sent.clear()
+    sweeper.sweep()
+    assert celery_sent == ([str(queued.pk)] if is_sent else [])
+
+
 def test_the_sweeper_sends_everything_again_when_the_broker_cannot_say_what_it_has(kind, celery_sent, monkeypatch):
     def fail(*_: object) -> None:
         raise redis.ConnectionError
