@@ -39,6 +39,7 @@ from services.core.operations.release import live_objects, ownership
 from services.policies.selectors import operations, pauses
 
 SYNC_INTERVAL = timedelta(minutes=10)
+SYNC_LEASE = timedelta(minutes=2)  # a sync that has not ended by then is due again: its worker may have died
 DRILL_INTERVAL = timedelta(days=7)
 FIRST_DRILL_AFTER = timedelta(hours=1)
 RETRY_AFTER = timedelta(hours=1)
@@ -150,14 +151,14 @@ def turn_on_for_new_services() -> None:
 
 
 def claim_due(now: datetime) -> list[tuple[UUID, UUID, UUID]]:
-    """Return (organization, cluster, service) of the schedules to sync now, and move their next sync ahead."""
+    """Return (organization, cluster, service) of the schedules to sync now; they are not due during the lease."""
     due = BackupSchedule.objects.filter(next_sync_at__lte=now, service__state=ServiceState.PRESENT).order_by(
         "next_sync_at"
     )
     due = due.exclude(service__cluster__reachable=False)
     claimed = list(due.values_list("service__organization", "service__cluster", "service")[:SYNC_BATCH])
     BackupSchedule.objects.filter(service__in=[service for *_, service in claimed]).update(
-        next_sync_at=now + SYNC_INTERVAL
+        next_sync_at=now + SYNC_LEASE
     )
     return claimed
 
@@ -191,6 +192,14 @@ def _check_archive(gateways: Gateways, service: Service, repository: VolumeRepos
 
 
 def look_after(service_id: UUID, now: datetime) -> None:
+    """Sync one service under a renewed lease, then schedule its next sync, unless one was requested meanwhile."""
+    schedule, lease_ends = BackupSchedule.objects.filter(service=service_id), now + SYNC_LEASE
+    schedule.exclude(next_sync_at=None).update(next_sync_at=lease_ends)
+    _sync_and_request(service_id, now)
+    schedule.filter(next_sync_at=lease_ends).update(next_sync_at=now + SYNC_INTERVAL)
+
+
+def _sync_and_request(service_id: UUID, now: datetime) -> None:
     """Sync one service, and request a backup or its drill when that is due."""
     service = Service.objects.filter(pk=service_id, state=ServiceState.PRESENT).select_related("cluster").first()
     if service is None:

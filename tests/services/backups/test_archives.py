@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 from typing import Any
+from uuid import UUID
 
 import pytest
 from django.utils import timezone
@@ -124,6 +125,39 @@ def test_a_new_service_archives_from_its_install_whatever_its_own_values_become(
     set_storage(world, secret_access_key="rotated")
     assert (look_after(service), secrets(world)["db"]["secret-access-key"]) == ([], "rotated")
     assert len(world.cell.of("CronJob")) == 1
+
+
+def claimed(after: timedelta = timedelta()) -> list[UUID]:
+    return [service_id for *_, service_id in sync.claim_due(timezone.now() + after)]
+
+
+@pytest.mark.parametrize("has_begun", [False, True])
+def test_a_first_backup_follows_two_minutes_after_its_sync_was_lost_with_a_worker(world, monkeypatch, has_begun):
+    def die(*arguments):
+        raise Killed
+
+    set_storage(world)
+    service = world.installed()
+    assert claimed() == [service.pk]
+    if has_begun:
+        with monkeypatch.context() as patch, pytest.raises(Killed):
+            patch.setattr(sync.archive, "check", die)
+            look_after(service)
+    assert (claimed(timedelta(minutes=1)), claimed(timedelta(minutes=2))) == ([], [service.pk])
+    assert look_after(service) == ["back_up succeeded"]
+
+
+def test_a_finished_sync_is_repeated_after_ten_minutes(service):
+    look_after(service)  # starts the job that writes the recovery record
+    assert claimed(timedelta(seconds=5)) == [service.pk]
+    look_after(service)
+    assert (claimed(timedelta(minutes=9)), claimed(timedelta(minutes=10))) == ([], [service.pk])
+
+
+def test_a_storage_that_is_changed_during_a_sync_gets_another_sync_at_once(world, service, monkeypatch):
+    monkeypatch.setattr(sync.recording, "sync_record", lambda *_: set_storage(world, secret_access_key="rotated"))
+    look_after(service)
+    assert claimed() == [service.pk]
 
 
 def test_an_existing_service_restarts_only_when_a_person_turns_its_backups_on(world):
@@ -404,7 +438,7 @@ def test_an_existing_copy_loses_the_key_at_once_and_the_folder_when_it_may_resta
     mark_as_copied_environment(world)
     set_paused(world.organization, None, world.owner, True)
     detach_copies()
-    assert [due_service for *_, due_service in sync.claim_due(timezone.now())] == [copy.pk]
+    assert claimed() == [copy.pk]
     look_after(copy)
     assert (traces_in_copy(world), last_operation(copy)) == ({"folder", "history"}, install)
 
