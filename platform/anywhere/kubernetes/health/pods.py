@@ -51,6 +51,8 @@ _IMAGE_REASONS = frozenset(
 )
 _CONFIG_REASONS = frozenset({"CreateContainerConfigError", "CreateContainerError"})
 _UNANSWERED = re.compile(r"connection refused|ECONNREFUSED|no route to host|could not connect to server", re.I)
+# The kubelet's watch of a Secret or ConfigMap, and Go's error for a request that got no response.
+_API_OUTAGE = re.compile(r'failed to sync (?:secret|configmap) cache|(?:Get|Post) "https://[^/"]+/(?:api/v1|apis)/')
 _QUIET_REASONS = frozenset({"ContainerCreating", "PodInitializing", ""})
 
 
@@ -68,6 +70,11 @@ def pod(obj: Raw, now: datetime | None = None) -> Health:
     if phase in ("Pending", "Running"):
         return Health(PROGRESSING, "pod.starting", f"{phrase(obj).capitalize()}.")
     return Health(UNKNOWN, "pod.unknown", "The cluster does not report the pod's status; its node may be gone.")
+
+
+def is_api_outage(message: str) -> bool:
+    """Return whether a node's error says that it did not reach the API server; it tries again by itself."""
+    return bool(_API_OUTAGE.search(message)) and "x509:" not in message  # a rejected certificate stays rejected
 
 
 def restarted_without_probe(obj: Raw) -> list[Raw]:
@@ -178,7 +185,8 @@ def _of_container(obj: Raw, status: Raw, now: datetime | None) -> Cause | None:
         return replace(found, detail=images.WHY.get(code, found.detail))
     if waiting in _CONFIG_REASONS:
         title = f"Container {name} cannot start: {shorten(message, 200)}"
-        return _about(obj, status, "container.config_error", title, message, certain=True, rank=12, reason=waiting)
+        certain = not is_api_outage(message)
+        return _about(obj, status, "container.config_error", title, message, certain=certain, rank=12, reason=waiting)
     if waiting in ("RunContainerError", "StartError") or waiting == "CrashLoopBackOff":
         return _crashed(obj, status, value_at(status, "lastState", "terminated"), now, backing_off=True)
     if waiting not in _QUIET_REASONS and (waiting.startswith("Err") or waiting.endswith(("Error", "BackOff"))):

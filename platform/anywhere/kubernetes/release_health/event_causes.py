@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import Any
 
 from anywhere.kubernetes.health import storage
-from anywhere.kubernetes.health.pods import CHANGE, RECENT, WAIT
+from anywhere.kubernetes.health.pods import CHANGE, RECENT, WAIT, is_api_outage
 from anywhere.kubernetes.health.repeated_probe import is_repeated_probe_failure
 from anywhere.kubernetes.health.sentences import sentence, shorten, without_empty_reason
 from anywhere.kubernetes.health.startup import is_startup_failure, may_still_start
@@ -193,10 +193,10 @@ def of_pod(events: Sequence[Raw], pod: Raw, now: datetime | None) -> Cause | Non
         reason = text_at(event, "reason")
         seen = base | {"message": text, "reason": reason}
         if reason in ("FailedMount", "FailedAttachVolume", "FailedMapVolume") and not started:
-            return _mount(text, reason, count_of(event), name, seen)
+            return _mount(text, reason, _tries(event), name, seen)
         if reason == "FailedCreatePodSandBox" and not started:
             tries = sum(
-                count_of(each) for each in recent_events if text_at(each, "reason") == reason
+                _tries(each) for each in recent_events if text_at(each, "reason") == reason
             )  # each event names a different id
             if "OOM-killed" in text or "memory limit too low" in text:
                 title = f"Pod {name} cannot start: its memory limit is too low"
@@ -211,6 +211,11 @@ def of_pod(events: Sequence[Raw], pod: Raw, now: datetime | None) -> Cause | Non
             title = f"Pod {name} runs, but its {kind} probe fails"
             return _cause("container.not_ready", title, text, "package", 40, seen)
     return None
+
+
+def _tries(event: Raw) -> int:
+    """Return how many failures of a pod's setup an event shows; those during an API server outage do not count."""
+    return 0 if is_api_outage(_message(event)) else count_of(event)
 
 
 def _mount(text: str, reason: str, count: int, pod: str, base: dict[str, Any]) -> Cause:

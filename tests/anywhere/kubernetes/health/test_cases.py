@@ -13,6 +13,7 @@ from anywhere.kubernetes import health_inputs
 from anywhere.kubernetes.health import ORDER, Cause, Health
 from anywhere.kubernetes.kinds import assess
 from anywhere.kubernetes.release_health import cause, service_health
+from anywhere.kubernetes.release_health.causes import main_cause
 from anywhere.kubernetes.release_health.event_causes import refused_pods
 
 HERE = Path(__file__).parent
@@ -80,6 +81,38 @@ def test_a_cause_is_named_only_when_waiting_does_not_help(path: Path) -> None:
     )
     assert (found is not None) == path.stem.startswith("certain_"), found
     _check(found or Cause("", "", "", "", "", ""), case, found.title if found else "")
+
+
+NO_RESPONSE = "dial tcp 10.96.0.1:443: connect: connection refused"
+NAMESPACE = "https://10.96.0.1:443/api/v1/namespaces/shop"
+CALICO = "https://10.96.0.1:443/apis/crd.projectcalico.org/v1/clusterinformations/default"
+
+
+@pytest.mark.parametrize(
+    ("reason", "message", "is_certain"),
+    [
+        ("FailedMount", "failed to sync secret cache: timed out waiting for the condition", False),
+        ("FailedMount", "failed to sync configmap cache: timed out waiting for the condition", False),
+        ("FailedMount", f'failed to fetch token: Post "{NAMESPACE}/serviceaccounts/db/token": {NO_RESPONSE}', False),
+        ("FailedMount", f'failed to fetch PVC from API server: Get "{NAMESPACE}/persistentvolumeclaims/a": EOF', False),
+        ("FailedMount", 'failed to fetch PVC from API server: persistentvolumeclaims "a" not found', True),
+        ("FailedMount", "mount failed: exit status 32: mount.nfs: Connection refused", True),
+        ("FailedCreatePodSandBox", f'error getting ClusterInformation: Get "{CALICO}": {NO_RESPONSE}', False),
+        ("FailedCreatePodSandBox", f'Get "{CALICO}": x509: certificate signed by unknown authority', True),
+        ("CreateContainerConfigError", "failed to sync secret cache: timed out waiting for the condition", False),
+        ("CreateContainerConfigError", 'secret "db-auth" not found', True),
+    ],
+)
+def test_a_pod_whose_node_did_not_reach_the_api_server_is_waited_for(reason, message, is_certain):
+    case = _load(HERE / "cause" / "certain_missing_secret_mount.yaml")
+    (pod,), (event,) = case["pods"], case["events"]
+    if reason == "CreateContainerConfigError":
+        pod["status"]["containerStatuses"][0]["state"]["waiting"] = {"reason": reason, "message": message}
+        events = []
+    else:
+        events = [event | {"reason": reason, "message": message}]
+    seen = case["objects"], [pod], events, [], case["now"]
+    assert (cause(*seen) is not None, main_cause(*seen).message) == (is_certain, message)
 
 
 REFUSED = 'pods "db-0" is forbidden: exceeded quota: '
