@@ -192,19 +192,16 @@ def _check_archive(gateways: Gateways, service: Service, repository: VolumeRepos
 
 
 def look_after(service_id: UUID, now: datetime) -> None:
-    """Sync one service under a renewed lease, then schedule its next sync, unless one was requested meanwhile."""
-    schedule, lease_ends = BackupSchedule.objects.filter(service=service_id), now + SYNC_LEASE
-    schedule.exclude(next_sync_at=None).update(next_sync_at=lease_ends)
-    _sync_and_request(service_id, now)
-    schedule.filter(next_sync_at=lease_ends).update(next_sync_at=now + SYNC_INTERVAL)
+    """Sync one service, and request a backup or its drill when that is due.
 
-
-def _sync_and_request(service_id: UUID, now: datetime) -> None:
-    """Sync one service, and request a backup or its drill when that is due."""
+    A sync that is cut off by an outage or by the death of its worker is repeated when its lease ends.
+    """
+    schedule = BackupSchedule.objects.filter(service=service_id)
+    schedule.exclude(next_sync_at=None).update(next_sync_at=now + SYNC_LEASE)
+    leased = schedule.filter(next_sync_at=now + SYNC_LEASE)  # empty once another sync is requested
     service = Service.objects.filter(pk=service_id, state=ServiceState.PRESENT).select_related("cluster").first()
     if service is None:
         return
-    schedule = BackupSchedule.objects.filter(service=service)
     if service.operation and service.operation.state in ACTIVE and selectors.declared_archive(service.version):
         schedule.update(next_sync_at=now)  # a restart is no failure of its archive, and a backup may be due after it
         return
@@ -212,11 +209,11 @@ def _sync_and_request(service_id: UUID, now: datetime) -> None:
         with open_cluster(access_of(service.cluster)) as gateways:
             archived = next((one for one in sync(gateways, service) if one.method == RepositoryMethod.ARCHIVE), None)
             needs_backup = archived is not None and _check_archive(gateways, service, archived, now)
-            schedule.filter(enabled=False, saved_at__lte=now).update(next_sync_at=None)
             recording.sync_record(gateways.kubernetes, service)
     except AppError as error:
         if not getattr(error, "retryable", False):  # an outage has its own alert, and makes the backup late
             schedule.update(problem=f"The schedule could not be applied: {redact.text(error.detail, limit=500)}")
+            leased.update(next_sync_at=now + SYNC_INTERVAL)
         return
     is_paused = pauses(service.organization_id, service.cluster_id).exists()
     if needs_backup or (not is_paused and _was_missed_while_suspended(service)):  # an archive is useless without it
@@ -228,3 +225,5 @@ def _sync_and_request(service_id: UUID, now: datetime) -> None:
     if not is_held and schedule.filter(is_due, enabled=True).exists():
         with suppress(ConflictFault):
             actions.request_drill(service, None)
+    leased.filter(enabled=False).update(next_sync_at=None)
+    leased.update(next_sync_at=now + SYNC_INTERVAL)

@@ -9,6 +9,7 @@ from typing import Any
 from anywhere.kubernetes import kinds
 from anywhere.kubernetes.errors import Forbidden, Invalid, NotFound
 from anywhere.kubernetes.gateway import KubernetesGateway, Object, Ref
+from anywhere.kubernetes.health.pods import is_api_outage
 from anywhere.kubernetes.objects import condition, is_condition_true, mapping_at, mappings_at, name_of, text_at
 from anywhere.kubernetes.release_health.event_causes import events_about
 from anywhere.operations.run import Run
@@ -99,7 +100,7 @@ class JobWait:
         """
         now, containers = self.run.clock.now(), states(pod).values()
         refusal = refusal_of(self.kubernetes, self.job, pod)
-        if not refusal or self._refused_since is None:
+        if not refusal or is_api_outage(refusal) or self._refused_since is None:
             self._refused_since = now
         message = refusal or text_at(condition(pod, "PodScheduled"), "message")
         if now - self._began > START_SECONDS and not any(state.keys() - {"waiting"} for state in containers):

@@ -131,18 +131,22 @@ def claimed(after: timedelta = timedelta()) -> list[UUID]:
     return [service_id for *_, service_id in sync.claim_due(timezone.now() + after)]
 
 
-@pytest.mark.parametrize("has_begun", [False, True])
-def test_a_first_backup_follows_two_minutes_after_its_sync_was_lost_with_a_worker(world, monkeypatch, has_begun):
+@pytest.mark.parametrize("fault", ["lost task", "killed worker", "outage"])
+def test_a_first_backup_follows_two_minutes_after_its_sync_was_cut_off(world, monkeypatch, fault):
     def die(*arguments):
         raise Killed
 
     set_storage(world)
     service = world.installed()
     assert claimed() == [service.pk]
-    if has_begun:
-        with monkeypatch.context() as patch, pytest.raises(Killed):
+    with monkeypatch.context() as patch:
+        if fault == "killed worker":
             patch.setattr(sync.archive, "check", die)
-            look_after(service)
+            with pytest.raises(Killed):
+                look_after(service)
+        elif fault == "outage":
+            patch.setattr(world.cell, "reachable", False)
+            assert look_after(service) == []
     assert (claimed(timedelta(minutes=1)), claimed(timedelta(minutes=2))) == ([], [service.pk])
     assert look_after(service) == ["back_up succeeded"]
 
@@ -154,8 +158,21 @@ def test_a_finished_sync_is_repeated_after_ten_minutes(service):
     assert (claimed(timedelta(minutes=9)), claimed(timedelta(minutes=10))) == ([], [service.pk])
 
 
-def test_a_storage_that_is_changed_during_a_sync_gets_another_sync_at_once(world, service, monkeypatch):
-    monkeypatch.setattr(sync.recording, "sync_record", lambda *_: set_storage(world, secret_access_key="rotated"))
+def test_a_schedule_that_is_off_is_not_synced_again(service):
+    BackupSchedule.objects.update(enabled=False)
+    look_after(service)
+    look_after(service)  # the first has started the job that writes the recovery record
+    assert claimed(timedelta(days=1)) == []
+
+
+@pytest.mark.parametrize("enabled", [True, False])
+def test_a_storage_that_is_changed_during_a_sync_gets_another_sync_at_once(world, service, monkeypatch, enabled):
+    def sync_secret(*arguments):
+        set_storage(world, secret_access_key="rotated")
+
+    look_after(service)
+    BackupSchedule.objects.update(enabled=enabled)
+    monkeypatch.setattr(sync.archive, "sync_secret", sync_secret)
     look_after(service)
     assert claimed() == [service.pk]
 
