@@ -5,15 +5,17 @@ from __future__ import annotations
 import base64
 import json
 import signal
+import socket
 import subprocess
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 from tests.cluster.path.chaos import Api
 from tests.support.command_line import CommandLine
-from tests.support.waiting import PATIENCE
+from tests.support.waiting import PATIENCE, wait_for
 
 Kubectl = Callable[..., str]
 SMALL = ("--cluster", "real", "--plan", "small", "--set", "resources.cpu=50m")
@@ -44,8 +46,12 @@ def address(kubectl: Kubectl, namespace: str, pod: str) -> str:
 
 
 def node_port(kubectl, name: str) -> tuple[str, int]:
+    """Return a node's address and the node port of a service, once kube-proxy has followed its endpoints."""
     host = kubectl("get", "nodes", "-o", "jsonpath={.items[0].status.addresses[0].address}")
-    return host, int(kubectl("-n", name, "get", "service", name, "-o", "jsonpath={.spec.ports[0].nodePort}"))
+    port = int(kubectl("-n", name, "get", "service", name, "-o", "jsonpath={.spec.ports[0].nodePort}"))
+    connect = partial(socket.create_connection, (host, port), PATIENCE)
+    wait_for(connect, "the node port is open", 10, despite=ConnectionRefusedError).close()
+    return host, port
 
 
 def preflight(aw: CommandLine, api: Api, package: str, name: str, **values: Any) -> dict[str, dict[str, Any]]:

@@ -12,7 +12,7 @@ import pytest
 from tests.cluster.charts import s3_client
 from tests.cluster.charts.ledger import Ledger
 from tests.cluster.charts.sizes import LESS
-from tests.cluster.path.commands import binding, done, forget
+from tests.cluster.path.commands import binding, done, forget, node_port
 from tests.support.waiting import wait_for
 
 pytestmark = [
@@ -48,8 +48,7 @@ def s3(aw, kubectl, tmp_path_factory):
     values.write_text(json.dumps(VALUES))
     try:
         done(aw, "install", "object-store", NAME, "--cluster", "real", "--plan", "small", "-f", str(values))
-        node = kubectl("get", "nodes", "-o", "jsonpath={.items[0].status.addresses[0].address}")
-        port = kubectl("-n", NAME, "get", "service", NAME, "-o", "jsonpath={.spec.ports[0].nodePort}")
+        node, port = node_port(kubectl, NAME)
         client = s3_client.store(f"{node}:{port}", binding(kubectl, NAME, f"{NAME}-binding"))
         for key in SIZES:
             client.put_object(Bucket="data", Key=key, Body=content(key))
