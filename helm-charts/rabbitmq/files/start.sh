@@ -33,6 +33,15 @@ fi
 # A power cut leaves a new table empty, and RabbitMQ does not start with one. It makes a missing one anew.
 [ ! -d /var/lib/rabbitmq/mnesia ] || find /var/lib/rabbitmq/mnesia -name '*.dets' -empty -delete
 
+# It can leave the list of feature flags empty, too. A new list has only those that are required or that another server
+# has, so the rest are enabled again. That succeeds once all servers run.
+flags=/var/lib/rabbitmq/mnesia/$RABBITMQ_NODENAME-feature_flags
+if [[ -e $flags && ! -s $flags ]]; then
+  echo "The list of feature flags is empty. They are enabled again once all servers run."
+  rm "$flags"
+  until listens "${POD_NAME##*-}" 5672 && rabbitmqctl enable_feature_flag all; do sleep 10; done &
+fi
+
 mkdir -p /tmp/conf.d
 (
   umask 077
