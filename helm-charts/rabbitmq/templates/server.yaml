@@ -42,6 +42,10 @@ innerPorts:
   - {name: epmd, port: 4369}
   - {name: empty, port: 4370}
   - {name: distribution, port: 25672}
+  {{- /* rabbitmqctl listens on one of these, and the other servers send their part of a list there. */}}
+  {{- range untilStep 35672 35683 1 }}
+  - {name: cli-{{ . }}, port: {{ . }}}
+  {{- end }}
 alivePort: management
 metrics: {port: 15692}
 secrets: [admin-password, cookie]

@@ -1,4 +1,4 @@
-"""RabbitMQ's export, import and rotation, compared with what the server lists."""
+"""RabbitMQ's export, import, rotation and recovery, as the server lists them. The tests share an install, in order."""
 
 import json
 from collections.abc import Callable
@@ -6,7 +6,7 @@ from collections.abc import Callable
 import httpx2 as httpx
 import pytest
 
-from tests.cluster.charts.release import Release
+from tests.cluster.charts.release import Release, eventually
 from tests.cluster.charts.sizes import LESS
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("engines"), pytest.mark.images("rabbitmq")]
@@ -104,3 +104,40 @@ def test_rotations_keep_what_was_granted_and_revoked_by_hand_and_a_new_user_gets
     assert {user["name"] for user in ask("GET", "users").json()} == {"admin", "app", "anywhere.login.app"}
     declare("write")
     assert rights() == declared
+
+
+def test_a_server_whose_list_of_feature_flags_is_empty_starts_with_its_flags_and_data(tasks: Release) -> None:
+    """A power cut soon after the first start leaves the list so, since RabbitMQ does not sync it."""
+
+    def ask(path: str, body: object, method: str = "POST") -> httpx.Response:
+        url = f"http://{tasks.pods()[0].status.pod_ip}:15672/api/{path}"
+        return httpx.request(method, url, json=body, auth=admin, timeout=30, trust_env=False).raise_for_status()
+
+    def is_routed(key: str) -> bool:
+        message = {"routing_key": key, "payload": "", "payload_encoding": "string", "properties": {"delivery_mode": 2}}
+        return ask("exchanges/%2F/amq.topic/publish", message).json()["routed"]
+
+    def flags() -> set[str]:
+        return set(tasks.execute("tasks-0", "rabbitmqctl", "list_feature_flags", container="rabbitmq").splitlines())
+
+    admin = "admin", tasks.secret("auth")["admin-password"]
+    ask("queues/%2F/paid", {"durable": True}, "PUT")
+    ask("bindings/%2F/e/amq.topic/q/paid", {"routing_key": "eu.*.paid"})
+    assert is_routed("eu.1.paid")
+    before = flags()
+    assert "rabbitmq_4.3.0\tenabled" in before
+
+    empty = "truncate --size 0 /var/lib/rabbitmq/mnesia/*-feature_flags"
+    tasks.execute("tasks-0", "sh", "-c", empty, container="rabbitmq")
+    tasks.delete_pod(seconds=120)
+    eventually(lambda: flags() == before, "the same flags are enabled", 60)
+    assert (is_routed("eu.2.paid"), is_routed("us.3.paid")) == (True, False)
+    taken = ask("queues/%2F/paid/get", {"count": 9, "ackmode": "ack_requeue_false", "encoding": "auto"}).json()
+    assert [message["routing_key"] for message in taken] == ["eu.1.paid", "eu.2.paid"]
+
+
+def test_the_other_servers_can_answer_rabbitmqctl(tasks: Release) -> None:
+    """Each server sends its rows to a port of the command, which the network policy has to allow."""
+    tasks.bring_up({**LESS["rabbitmq"], "replicas": 3})
+    text = tasks.execute("tasks-2", "rabbitmqctl", "list_queues", "--timeout", "30", "name", container="rabbitmq")
+    assert "paid" in text.split()
