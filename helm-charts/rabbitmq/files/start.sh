@@ -33,13 +33,23 @@ fi
 # A power cut leaves a new table empty, and RabbitMQ does not start with one. It makes a missing one anew.
 [ ! -d /var/lib/rabbitmq/mnesia ] || find /var/lib/rabbitmq/mnesia -name '*.dets' -empty -delete
 
-# It can leave the list of feature flags empty, too. A new list has only those that are required or that another server
-# has, so the rest are enabled again. That succeeds once all servers run.
+# It can leave the list of feature flags empty, too. Without a list RabbitMQ would migrate its metadata from Mnesia
+# again, so it gets the required flags. The others can be enabled once all servers run.
 flags=/var/lib/rabbitmq/mnesia/$RABBITMQ_NODENAME-feature_flags
+incomplete=/var/lib/rabbitmq/feature-flags-incomplete
 if [[ -e $flags && ! -s $flags ]]; then
-  echo "The list of feature flags is empty. They are enabled again once all servers run."
-  rm "$flags"
-  until listens "${POD_NAME##*-}" 5672 && rabbitmqctl enable_feature_flag all; do sleep 10; done &
+  touch "$incomplete"
+  sync "$incomplete"
+  cat /settings/required_flags >"$flags"
+  sync "$flags"
+fi
+if [ -e "$incomplete" ]; then
+  echo "The list of feature flags was lost. They are enabled again once all servers run."
+  {
+    until listens "${POD_NAME##*-}" 5672 && rabbitmqctl enable_feature_flag all; do sleep 10; done
+    sync "$flags"
+    rm "$incomplete"
+  } &
 fi
 
 mkdir -p /tmp/conf.d

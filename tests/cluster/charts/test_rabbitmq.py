@@ -106,8 +106,9 @@ def test_rotations_keep_what_was_granted_and_revoked_by_hand_and_a_new_user_gets
     assert rights() == declared
 
 
-def test_a_server_whose_list_of_feature_flags_is_empty_starts_with_its_flags_and_data(tasks: Release) -> None:
-    """A power cut soon after the first start leaves the list so, since RabbitMQ does not sync it."""
+@pytest.mark.parametrize("replicas", [1, 3])
+def test_servers_whose_lists_of_feature_flags_are_empty_start_with_their_flags_and_data(tasks, replicas):
+    """A power cut soon after the first start leaves a list so, since RabbitMQ does not sync it."""
 
     def ask(path: str, body: object, method: str = "POST") -> httpx.Response:
         url = f"http://{tasks.pods()[0].status.pod_ip}:15672/api/{path}"
@@ -120,6 +121,7 @@ def test_a_server_whose_list_of_feature_flags_is_empty_starts_with_its_flags_and
     def flags() -> set[str]:
         return set(tasks.execute("tasks-0", "rabbitmqctl", "list_feature_flags", container="rabbitmq").splitlines())
 
+    tasks.bring_up({**LESS["rabbitmq"], "replicas": replicas})
     admin = "admin", tasks.secret("auth")["admin-password"]
     ask("queues/%2F/paid", {"durable": True}, "PUT")
     ask("bindings/%2F/e/amq.topic/q/paid", {"routing_key": "eu.*.paid"})
@@ -128,9 +130,13 @@ def test_a_server_whose_list_of_feature_flags_is_empty_starts_with_its_flags_and
     assert "rabbitmq_4.3.0\tenabled" in before
 
     empty = "truncate --size 0 /var/lib/rabbitmq/mnesia/*-feature_flags"
-    tasks.execute("tasks-0", "sh", "-c", empty, container="rabbitmq")
-    tasks.delete_pod(seconds=120)
+    for number in range(replicas):
+        tasks.execute(f"tasks-{number}", "sh", "-c", empty, container="rabbitmq")
+    tasks.kill_all()
+    eventually(lambda: tasks.ready() == 2 * replicas, "each new pod's server and tools are ready", 120)
     eventually(lambda: flags() == before, "the same flags are enabled", 60)
+    logs = [tasks.log(number) for number in range(replicas)]
+    assert all("feature flags was lost" in log and "migration from Mnesia" not in log for log in logs)
     assert (is_routed("eu.2.paid"), is_routed("us.3.paid")) == (True, False)
     taken = ask("queues/%2F/paid/get", {"count": 9, "ackmode": "ack_requeue_false", "encoding": "auto"}).json()
     assert [message["routing_key"] for message in taken] == ["eu.1.paid", "eu.2.paid"]
@@ -138,6 +144,5 @@ def test_a_server_whose_list_of_feature_flags_is_empty_starts_with_its_flags_and
 
 def test_the_other_servers_can_answer_rabbitmqctl(tasks: Release) -> None:
     """Each server sends its rows to a port of the command, which the network policy has to allow."""
-    tasks.bring_up({**LESS["rabbitmq"], "replicas": 3})
     text = tasks.execute("tasks-2", "rabbitmqctl", "list_queues", "--timeout", "30", "name", container="rabbitmq")
     assert "paid" in text.split()
