@@ -1,4 +1,4 @@
-"""Tests of a Cassandra node's start script: its seeds, its rack and its commit log."""
+"""Tests of a Cassandra node's start script: its seeds, its rack, and what a power cut leaves."""
 
 import subprocess
 from collections.abc import Callable
@@ -93,6 +93,35 @@ def test_only_commit_log_segments_without_any_content_are_removed(start: Callabl
         (folder / f"CommitLog-8-{number}.log").write_bytes(content)
     assert "cassandra.yaml" in start(0, True)
     assert sorted(file.name for file in folder.iterdir()) == ["CommitLog-8-2.log", "CommitLog-8-3.log"]
+
+
+ADD, REMOVE, COMMIT = "ADD:[{}/oa-3-big-,0,8][1]", "REMOVE:[{}/oa-%d-big-,1799428377007,8][1]", "COMMIT:[,0,0][1]"
+COMPACTION = [ADD, REMOVE % 2, REMOVE % 1]
+
+
+@pytest.mark.parametrize(
+    ("records", "statistics", "left"),
+    [
+        pytest.param([], {1: "whole", 3: "", 30: "whole"}, {"1", "30", "log"}, id="ADD lost, empty statistics"),
+        pytest.param([], {1: "whole", 3: None}, {"1", "log"}, id="ADD lost, no statistics"),
+        pytest.param(None, {1: "", 3: None}, {"1", "3"}, id="damage outside a transaction"),
+        pytest.param(COMPACTION, {2: "whole", 3: "whole"}, {"2", "3"}, id="COMMIT lost, an input removed"),
+        pytest.param(COMPACTION, dict.fromkeys((1, 2, 3), "whole"), {"1", "2", "3", "log"}, id="not committed"),
+        pytest.param([*COMPACTION, COMMIT], {2: "whole", 3: "whole"}, {"2", "3", "log"}, id="committed"),
+    ],
+)
+def test_a_transaction_log_without_its_last_record_is_mended(start, tmp_path, records, statistics, left):
+    (table := tmp_path / "var/lib/cassandra/data/shop/orders-1").mkdir(parents=True)
+    for number, content in statistics.items():
+        for component in ("Data", "Index"):
+            (table / f"oa-{number}-big-{component}.db").write_text("rows")
+        if content is not None:
+            (table / f"oa-{number}-big-Statistics.db").write_text(content)
+    if records is not None:
+        (table / "oa_txn_compaction_1.log").write_text("".join(f"{record.format(table)}\n" for record in records))
+    for _ in range(2):
+        assert "cassandra.yaml" in start(0, True)
+        assert {"log" if file.suffix == ".log" else file.name.split("-")[1] for file in table.iterdir()} == left
 
 
 def test_cleanup_runs_on_the_existing_nodes_after_scaling_up(packed: Callable[[str], Chart]) -> None:

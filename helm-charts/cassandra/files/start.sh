@@ -75,6 +75,31 @@ for segment in "$data"/commitlog/CommitLog-*.log; do
   if [ -e "$segment" ] && cmp -sn "$(stat -c %s "$segment")" "$segment" /dev/zero; then rm "$segment"; fi
 done
 
+# Cassandra syncs the transaction log of a flush or compaction before it writes a record, so a power cut can take the last record.
+mend_transaction() {
+  local log=$1 sstable
+  # Without its ADD, an unfinished SSTable stops the start. Its statistics are written last, and its rows are still in the commit
+  # log or in the compaction's inputs.
+  for sstable in "${log%/*}"/*-Data.db; do
+    if [ -e "$sstable" ] && [ ! -s "${sstable%Data.db}Statistics.db" ]; then
+      say "removing the unfinished $sstable"
+      rm "${sstable%Data.db}"*
+    fi
+  done
+  # Without its COMMIT, Cassandra would remove the output of a compaction whose inputs it has begun to remove.
+  ! grep -qE '^(COMMIT|ABORT):' "$log" || return 0
+  while read -r sstable; do
+    if [ ! -e "${sstable}Data.db" ]; then
+      say "keeping the SSTables of $log, which was committed"
+      rm "$log"
+      return
+    fi
+  done < <(sed -n 's/^REMOVE:\[\([^,]*\),.*/\1/p' "$log")
+}
+if [ -d $data/data ]; then
+  while read -r log; do mend_transaction "$log"; done < <(find $data/data -name '*_txn_*.log')
+fi
+
 rack=rack1
 if [ "$RACKS" != 1 ]; then
   [ -s $data/rack ] || { [ -z "${ZONE:-}" ] || echo "$ZONE" >$data/rack; }
