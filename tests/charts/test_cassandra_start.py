@@ -95,33 +95,54 @@ def test_only_commit_log_segments_without_any_content_are_removed(start: Callabl
     assert sorted(file.name for file in folder.iterdir()) == ["CommitLog-8-2.log", "CommitLog-8-3.log"]
 
 
-ADD, REMOVE, COMMIT = "ADD:[{}/oa-3-big-,0,8][1]", "REMOVE:[{}/oa-%d-big-,1799428377007,8][1]", "COMMIT:[,0,0][1]"
-COMPACTION = [ADD, REMOVE % 2, REMOVE % 1]
+# The records that Cassandra 5.0 wrote for a compaction of the SSTables 1 and 2 into 3, with {0} for the table's folder.
+COMPACTION = """\
+ADD:[{0}/oa-3-big-,0,8][4172458056]
+REMOVE:[{0}/oa-2-big-,1799428377007,8][1849100678]
+REMOVE:[{0}/oa-1-big-,1799428375679,8][3620760103]
+"""
+COMMIT, ABORT = "COMMIT:[,0,0][2613697770]\n", "ABORT:[,0,0][1]\n"
+WHOLE, UNFINISHED = {"Data.db": "rows", "Statistics.db": "numbers"}, {"Data.db": "rows", "Index.db": "keys"}
+EMPTIED = UNFINISHED | {"Statistics.db": "", "TOC.txt": ""}
+
+
+def lay_out_table(root: Path, sstables: dict[int, dict[str, str]], records: str | None) -> Path:
+    """Write a table's SSTables, and a transaction log if there are records; return the path of that log."""
+    (table := root / "var/lib/cassandra/data/shop/orders-1").mkdir(parents=True)
+    for number, components in sstables.items():
+        for component, content in components.items():
+            (table / f"oa-{number}-big-{component}").write_text(content)
+    log = table / "oa_txn_compaction_1.log"
+    if records is not None:
+        log.write_text(records.format(table))
+    return log
 
 
 @pytest.mark.parametrize(
-    ("records", "statistics", "left"),
+    ("records", "sstables", "left"),
     [
-        pytest.param([], {1: "whole", 3: "", 30: "whole"}, {"1", "30", "log"}, id="ADD lost, empty statistics"),
-        pytest.param([], {1: "whole", 3: None}, {"1", "log"}, id="ADD lost, no statistics"),
-        pytest.param(None, {1: "", 3: None}, {"1", "3"}, id="damage outside a transaction"),
-        pytest.param(COMPACTION, {2: "whole", 3: "whole"}, {"2", "3"}, id="COMMIT lost, an input removed"),
-        pytest.param(COMPACTION, dict.fromkeys((1, 2, 3), "whole"), {"1", "2", "3", "log"}, id="not committed"),
-        pytest.param([*COMPACTION, COMMIT], {2: "whole", 3: "whole"}, {"2", "3", "log"}, id="committed"),
+        pytest.param("", {1: WHOLE, 3: EMPTIED, 4: UNFINISHED, 30: WHOLE}, {1, 30}, id="the ADD is lost"),
+        pytest.param(None, {1: EMPTIED, 3: UNFINISHED}, {1, 3}, id="damage outside a transaction"),
+        pytest.param("", {1: EMPTIED | {"TOC.txt": "Data.db"}}, {1}, id="damage to a finished SSTable"),
+        pytest.param(COMPACTION, {1: EMPTIED, 2: WHOLE, 3: WHOLE}, {1, 2, 3}, id="damage to an input"),
     ],
 )
-def test_a_transaction_log_without_its_last_record_is_mended(start, tmp_path, records, statistics, left):
-    (table := tmp_path / "var/lib/cassandra/data/shop/orders-1").mkdir(parents=True)
-    for number, content in statistics.items():
-        for component in ("Data", "Index"):
-            (table / f"oa-{number}-big-{component}.db").write_text("rows")
-        if content is not None:
-            (table / f"oa-{number}-big-Statistics.db").write_text(content)
-    if records is not None:
-        (table / "oa_txn_compaction_1.log").write_text("".join(f"{record.format(table)}\n" for record in records))
+def test_only_the_unfinished_sstables_of_a_transaction_are_removed(start, tmp_path, records, sstables, left):
+    log = lay_out_table(tmp_path, sstables, records)
+    assert "cassandra.yaml" in start(0, True)
+    assert {int(file.name.split("-")[1]) for file in log.parent.glob("oa-*")} == left
+
+
+@pytest.mark.parametrize(
+    ("end", "numbers", "mended"),
+    [("", (2, 3), COMMIT), (COMMIT[:9], (3,), COMMIT), ("", (1, 2, 3), ""), (ABORT, (2, 3), ABORT)],
+    ids=["lost", "torn", "all inputs are there", "aborted"],
+)
+def test_a_compaction_that_has_removed_an_input_gets_its_commit_back(start, tmp_path, end, numbers, mended):
+    log = lay_out_table(tmp_path, dict.fromkeys(numbers, WHOLE), COMPACTION + end)
     for _ in range(2):
         assert "cassandra.yaml" in start(0, True)
-        assert {"log" if file.suffix == ".log" else file.name.split("-")[1] for file in table.iterdir()} == left
+        assert log.read_text() == COMPACTION.format(log.parent) + mended
 
 
 def test_cleanup_runs_on_the_existing_nodes_after_scaling_up(packed: Callable[[str], Chart]) -> None:

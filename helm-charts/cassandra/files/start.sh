@@ -77,21 +77,24 @@ done
 
 # Cassandra syncs the transaction log of a flush or compaction before it writes a record, so a power cut can take the last record.
 mend_transaction() {
-  local log=$1 sstable
-  # Without its ADD, an unfinished SSTable stops the start. Its statistics are written last, and its rows are still in the commit
-  # log or in the compaction's inputs.
-  for sstable in "${log%/*}"/*-Data.db; do
-    if [ -e "$sstable" ] && [ ! -s "${sstable%Data.db}Statistics.db" ]; then
-      say "removing the unfinished $sstable"
-      rm "${sstable%Data.db}"*
+  local log=$1 file sstable
+  # Without its ADD, an unfinished SSTable stops the start. Its statistics and its table of contents are written last, and its
+  # rows are still in the commit log or in the compaction's inputs.
+  for file in "${log%/*}"/*-Data.db; do
+    sstable=${file%Data.db}
+    if [[ -e $file && ! -s ${sstable}Statistics.db && ! -s ${sstable}TOC.txt ]] && ! grep -qF "REMOVE:[$sstable," "${log%/*}"/*_txn_*.log; then
+      say "removing the unfinished $file"
+      rm "$sstable"*
     fi
   done
   # Without its COMMIT, Cassandra would remove the output of a compaction whose inputs it has begun to remove.
-  ! grep -qE '^(COMMIT|ABORT):' "$log" || return 0
+  ! grep -qE '^(COMMIT|ABORT):.*\]\[[0-9]+\]$' "$log" || return 0
   while read -r sstable; do
     if [ ! -e "${sstable}Data.db" ]; then
-      say "keeping the SSTables of $log, which was committed"
-      rm "$log"
+      say "adding the lost COMMIT to $log"
+      { grep -E '^(ADD|REMOVE):' "$log" && echo 'COMMIT:[,0,0][2613697770]'; } >$data/transaction # the number is the record's CRC
+      sync $data/transaction
+      mv $data/transaction "$log"
       return
     fi
   done < <(sed -n 's/^REMOVE:\[\([^,]*\),.*/\1/p' "$log")
