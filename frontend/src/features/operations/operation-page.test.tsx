@@ -111,17 +111,16 @@ const event = (seq: number, over: Partial<OperationEvent>): OperationEvent => ({
   ...over,
 })
 
-/** Streams the events and then ends, or stays silent. */
+/** Streams the events and stays open, as the portal does until "done". A stream that ends makes the page refetch. */
 function stream(events: OperationEvent[]): void {
+  const messages = events.map((each) => `id: ${each.seq}\nevent: ${each.event}\ndata: ${JSON.stringify(each)}\n\n`)
   server.use(
-    http.get(
-      '*/api/v1/operations/o1/events/',
-      () =>
-        new HttpResponse(
-          events.map((each) => `id: ${each.seq}\nevent: ${each.event}\ndata: ${JSON.stringify(each)}\n\n`).join(''),
-          { headers: { 'Content-Type': 'text/event-stream' } },
-        ),
-    ),
+    http.get('*/api/v1/operations/o1/events/', () => {
+      const body = new ReadableStream({
+        start: (opened) => opened.enqueue(new TextEncoder().encode(messages.join(''))),
+      })
+      return new HttpResponse(body, { headers: { 'Content-Type': 'text/event-stream' } })
+    }),
   )
 }
 
