@@ -1,7 +1,9 @@
 /** The mock API for tests: `answer` declares one endpoint's response for one test. */
 
+import { FetchInterceptor } from '@mswjs/interceptors/fetch/web'
+import { WebSocketInterceptor } from '@mswjs/interceptors/WebSocket'
 import { delay, HttpResponse, http, type JsonBodyType } from 'msw'
-import { setupServer } from 'msw/node'
+import { defineNetwork, InterceptorSource } from 'msw/experimental'
 import type { ManagementOffer, Protection, Session } from '../api/types'
 import type { Changes } from '../lib/changes'
 
@@ -173,7 +175,7 @@ export const startedOperations = new Set<string>()
 /** The requests of the running test that no mock has answered. Any of them fails the test. */
 export const unanswered = new Set<string>()
 
-export const server = setupServer(
+const handlers = [
   ...always,
   http.get('*/api/v1/operations/:id/*', async ({ params }) => {
     if (startedOperations.has(String(params.id))) await delay('infinite')
@@ -182,7 +184,19 @@ export const server = setupServer(
     if (!request.signal.aborted) unanswered.add(`${request.method} ${new URL(request.url).pathname}`)
     return HttpResponse.error()
   }),
-)
+]
+
+/**
+ * It answers in place of `fetch`. `setupServer` would put Node's HTTP client on simulated sockets in between, which the
+ * app never uses, and whose errors no test can catch.
+ */
+export const server = defineNetwork({
+  // @ts-expect-error the package's builds for browsers and for Node each declare the class Interceptor
+  sources: [new InterceptorSource({ interceptors: [new FetchInterceptor(), new WebSocketInterceptor()] })],
+  handlers,
+  onUnhandledFrame: 'error',
+  context: { quiet: true },
+})
 
 export interface Call {
   url: URL

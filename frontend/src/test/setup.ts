@@ -16,8 +16,8 @@ class NoObserver {
   disconnect(): void {}
 }
 
-beforeAll(() => {
-  server.listen({ onUnhandledFrame: 'error' })
+beforeAll(async () => {
+  await server.enable()
   vi.stubGlobal('ResizeObserver', NoObserver)
   window.matchMedia = (query: string) => ({
     matches: false,
@@ -48,4 +48,4 @@ afterEach(async () => {
   unanswered.clear()
   if (requests.length > 0) throw new Error(`No mock answers ${requests.join(', ')}. Declare it with answer().`)
 })
-afterAll(() => server.close())
+afterAll(() => server.disable())
