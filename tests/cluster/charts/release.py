@@ -306,8 +306,14 @@ class Release:
         before = {pod.metadata.uid for pod in self.pods()}
         for pod in self.pods():
             self.api.delete_namespaced_pod(pod.metadata.name, self.namespace, grace_period_seconds=0)
-        eventually(lambda: not before & {pod.metadata.uid for pod in self.pods()}, "the pods are new", 60)
-        self.wait(len(before))
+
+        def replaced() -> bool:
+            new = [pod for pod in self.pods() if pod.metadata.uid not in before]
+            conditions = [(one.type, one.status) for pod in new for one in pod.status.conditions or []]
+            return conditions.count(("Ready", "True")) == len(before)
+
+        # The StatefulSet's status can still count the old pods.
+        eventually(replaced, f"{len(before)} new pods of {self.name} are ready", 400)
 
     @contextlib.contextmanager
     def closed(self, *nodes: str) -> Iterator[None]:

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Callable
+from functools import partial
 
 import httpx2 as httpx
 import pytest
@@ -19,6 +20,15 @@ def tasks(release: Callable[[str, str], Release]) -> Release:
     made = release("tasks", "rabbitmq")
     made.bring_up(LESS["rabbitmq"])
     return made
+
+
+def management(
+    tasks: Release, method: str, path: str, body: object = None, login: tuple[str, str] | None = None
+) -> httpx.Response:
+    """Call the first server's management API, by default as the administrator."""
+    url = f"http://{tasks.pods()[0].status.pod_ip}:15672/api/{path}"
+    auth = login or ("admin", tasks.secret("auth")["admin-password"])
+    return httpx.request(method, url, json=body, auth=auth, timeout=30, trust_env=False)
 
 
 def test_an_export_counts_what_lasts_and_an_import_fails_when_something_is_missing(tasks):
@@ -53,9 +63,7 @@ def test_an_export_counts_what_lasts_and_an_import_fails_when_something_is_missi
 
 
 def test_rotations_keep_what_was_granted_and_revoked_by_hand_and_a_new_user_gets_none_of_it(tasks: Release) -> None:
-    def ask(method: str, path: str, body: object = None, login: tuple[str, str] | None = None) -> httpx.Response:
-        url = f"http://{tasks.pods()[0].status.pod_ip}:15672/api/{path}"
-        return httpx.request(method, url, json=body, auth=login or admin, timeout=30, trust_env=False)
+    ask = partial(management, tasks)
 
     def declare(access: str, **entry: str) -> None:
         tasks.bring_up({**LESS["rabbitmq"], "users": [{"name": "clerk", "access": access}], "logins": {"clerk": entry}})
@@ -71,7 +79,6 @@ def test_rotations_keep_what_was_granted_and_revoked_by_hand_and_a_new_user_gets
             "topics": [one["write"] for one in ask("GET", f"users/{login}/topic-permissions").json()],
         }
 
-    admin = "admin", tasks.secret("auth")["admin-password"]
     declare("write")
     declared, of_main = rights(), rights("binding")
     for path, body in {
@@ -109,22 +116,18 @@ def test_rotations_keep_what_was_granted_and_revoked_by_hand_and_a_new_user_gets
 @pytest.mark.parametrize("replicas", [1, 3])
 def test_servers_whose_lists_of_feature_flags_are_empty_start_with_their_flags_and_data(tasks, replicas):
     """A power cut soon after the first start leaves a list so, since RabbitMQ does not sync it."""
-
-    def ask(path: str, body: object, method: str = "POST") -> httpx.Response:
-        url = f"http://{tasks.pods()[0].status.pod_ip}:15672/api/{path}"
-        return httpx.request(method, url, json=body, auth=admin, timeout=30, trust_env=False).raise_for_status()
+    ask = partial(management, tasks)
 
     def is_routed(key: str) -> bool:
         message = {"routing_key": key, "payload": "", "payload_encoding": "string", "properties": {"delivery_mode": 2}}
-        return ask("exchanges/%2F/amq.topic/publish", message).json()["routed"]
+        return ask("POST", "exchanges/%2F/amq.topic/publish", message).raise_for_status().json()["routed"]
 
     def flags() -> set[str]:
         return set(tasks.execute("tasks-0", "rabbitmqctl", "list_feature_flags", container="rabbitmq").splitlines())
 
     tasks.bring_up({**LESS["rabbitmq"], "replicas": replicas})
-    admin = "admin", tasks.secret("auth")["admin-password"]
-    ask("queues/%2F/paid", {"durable": True}, "PUT")
-    ask("bindings/%2F/e/amq.topic/q/paid", {"routing_key": "eu.*.paid"})
+    ask("PUT", "queues/%2F/paid", {"durable": True}).raise_for_status()
+    ask("POST", "bindings/%2F/e/amq.topic/q/paid", {"routing_key": "eu.*.paid"}).raise_for_status()
     assert is_routed("eu.1.paid")
     before = flags()
     assert "rabbitmq_4.3.0\tenabled" in before
@@ -133,16 +136,17 @@ def test_servers_whose_lists_of_feature_flags_are_empty_start_with_their_flags_a
     for number in range(replicas):
         tasks.execute(f"tasks-{number}", "sh", "-c", empty, container="rabbitmq")
     tasks.kill_all()
-    eventually(lambda: tasks.ready() == 2 * replicas, "each new pod's server and tools are ready", 120)
     eventually(lambda: flags() == before, "the same flags are enabled", 60)
     logs = [tasks.log(number) for number in range(replicas)]
     assert all("feature flags was lost" in log and "migration from Mnesia" not in log for log in logs)
     assert (is_routed("eu.2.paid"), is_routed("us.3.paid")) == (True, False)
-    taken = ask("queues/%2F/paid/get", {"count": 9, "ackmode": "ack_requeue_false", "encoding": "auto"}).json()
-    assert [message["routing_key"] for message in taken] == ["eu.1.paid", "eu.2.paid"]
+    taken = ask("POST", "queues/%2F/paid/get", {"count": 9, "ackmode": "ack_requeue_false", "encoding": "auto"})
+    assert [message["routing_key"] for message in taken.raise_for_status().json()] == ["eu.1.paid", "eu.2.paid"]
 
 
 def test_the_other_servers_can_answer_rabbitmqctl(tasks: Release) -> None:
     """Each server sends its rows to a port of the command, which the network policy has to allow."""
+    tasks.bring_up({**LESS["rabbitmq"], "replicas": 3})
+    management(tasks, "PUT", "queues/%2F/listed", {"durable": True}).raise_for_status()
     text = tasks.execute("tasks-2", "rabbitmqctl", "list_queues", "--timeout", "30", "name", container="rabbitmq")
-    assert "paid" in text.split()
+    assert "listed" in text.split()
