@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+
 from django.db import transaction
 
 from anywhere.accounts.actions import write_audit
 from anywhere.accounts.models import User
 from anywhere.operations.models import Operation
 from services.core.actions import service_requests
-from services.core.errors import service_in_use
+from services.core.errors import ServiceUninstalled, service_in_use
 from services.core.models import Service
 from services.projects.actions.parents import request_parent
 from services.projects.actions.requests import lock_projects
@@ -27,7 +29,10 @@ def request_removal(environment: Environment, user: User | None) -> Operation:
     for service in services:
         if users := [other.name for other in service_requests.users_of(service) if other not in services]:
             raise service_in_use(service.name, users)
-    uninstalls = [uninstall_with_data(service, user) for service in services]
+    uninstalls = []
+    for service in services:
+        with suppress(ServiceUninstalled):  # an earlier uninstall has ended since the list was read
+            uninstalls.append(uninstall_with_data(service, user))
     write_audit(environment.project.organization, user, "environment.remove", environment.subject)
     return request_parent(environment, user, "remove_environment", "Remove with its data", uninstalls)
 

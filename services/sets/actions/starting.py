@@ -90,12 +90,18 @@ class SetApplier:
         planned = PlannedTarget(target, "prune")
         if (active := _active(row)) and "uninstall" in active.kind:
             return planned, active
+        try:
+            return planned, self._uninstall(row)
+        except core_errors.ServiceUninstalled:  # an earlier uninstall has ended since the row was read
+            return PlannedTarget(target, "none"), None
+
+    def _uninstall(self, row: Installed) -> Operation:
         if isinstance(row, Service):
-            return planned, service_requests.request_uninstall(row, self.user, delete_data=False, confirm="")
+            return service_requests.request_uninstall(row, self.user, delete_data=False, confirm="")
         for member in installed.services_of(row).values():
             if users := [other.name for other in bindings.bound_by(member) if other.stack_id != row.pk]:
                 raise core_errors.service_in_use(member.name, users)
-        return planned, stack_requests.request_uninstall(row, self.user, delete_data=False, confirm="")
+        return stack_requests.request_uninstall(row, self.user, delete_data=False, confirm="")
 
     def mark(self, row: Installed, target: SetTarget, *, is_created: bool) -> None:
         """Record the set and the file that manage the row."""

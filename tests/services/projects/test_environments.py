@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+from concurrent.futures import ThreadPoolExecutor
+
 import pytest
+from django.db import connection, transaction
 
 from anywhere.accounts.models import Role
 from anywhere.clusters.models import Cluster
@@ -19,6 +22,8 @@ from services.projects.models import Environment
 from tests.services.projects.conftest import API_KEY
 from tests.support import factories
 from tests.support.bundled import CHARTS
+from tests.support.row_locks import wait_until_blocking
+from tests.support.waiting import PATIENCE
 
 pytestmark = [pytest.mark.ci, pytest.mark.django_db(transaction=True)]
 
@@ -144,6 +149,23 @@ def test_a_removal_that_is_cancelled_in_the_queue_uninstalls_nothing(shop):
     shop.call("post", f"operations/{removal}/cancel/")
     assert (shop.work(), shop.call("get", f"operations/{removal}/")["state"]) == ([], "cancelled")
     assert [one["name"] for one in shop.call("get", shop.production)["services"]] == ["web", "db"]
+
+
+def test_a_removal_leaves_out_a_service_whose_uninstall_ends_during_the_request(shop):
+    def remove():
+        try:
+            return shop.call("post", f"{shop.production}remove/", {"confirm": "production"}, 202)
+        finally:
+            connection.close()
+
+    shop.install("postgresql", "old", "shop", {})
+    assert shop.work() == []
+    with ThreadPoolExecutor(1) as pool, transaction.atomic():
+        Service.objects.filter(name="old").update(state="uninstalled")
+        removal = pool.submit(remove)
+        wait_until_blocking()
+    assert [step["title"].partition(":")[0] for step in removal.result(PATIENCE)["steps"]] == ["web"]
+    assert (shop.work(), Environment.objects.count()) == ([], 0)
 
 
 def test_the_guard_of_the_source_holds_a_copy_on_another_cluster(shop):

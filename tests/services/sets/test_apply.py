@@ -23,6 +23,7 @@ from services.core.actions.succession import inherit
 from services.core.models import Revision, Service, Stack
 from services.policies.actions.overrides import request_override
 from services.policies.models import Policy
+from services.sets.selectors import installed
 from tests.services.cluster_shares.host_and_guest import both  # noqa: F401
 from tests.services.core.operations.conftest import Killed, World, cell, due, render, work, world  # noqa: F401
 from tests.services.core.operations.stack_package import pair  # noqa: F401
@@ -169,6 +170,21 @@ def test_pruning_keeps_data_and_touches_only_what_the_set_created(git):
     assert (subjects("uninstall"), service("own").managed_by, service("own").generation) == (["web", "db"], None, 1)
     assert not any(one.result["data_deleted"] for one in Operation.objects.filter(kind="uninstall"))
     assert git.apply(DB, document("other", "namespace: other"), take_over=True) == {"db": "install", "other": "adopt"}
+
+
+@pytest.mark.usefixtures("pair")
+@pytest.mark.parametrize("text", [DB, document("x", kind="Stack", package="pair")], ids=["service", "stack"])
+def test_pruning_succeeds_if_an_uninstall_ends_just_after_its_subject_was_read(git, monkeypatch, text):
+    def find_before_the_end(organization, target):
+        if row := find(organization, target):
+            type(row).objects.filter(pk=row.pk).update(state="uninstalled")
+        return row
+
+    git.apply(text)
+    removal, find = git.send(**PRUNE_ALL)["operation"]["id"], installed.find
+    monkeypatch.setattr(installed, "find", find_before_the_end)
+    git.work()
+    assert (Operation.objects.get(pk=removal).state, subjects("uninstall")) == ("succeeded", [])
 
 
 def test_a_token_reaches_nothing_beyond_its_namespace(git):
