@@ -16,8 +16,6 @@ from tests.cluster.path.service_page import opened
 from tests.support.bundled import CHARTS
 
 BUNDLED = [file.stem for file in sorted(CHARTS.glob("stacks/*.yaml")) if member_of(yaml.safe_load(file.read_text()))]
-LARGE_APPLICATIONS = ["airflow", "keycloak", "superset"]
-SMALL_APPLICATIONS = [stack for stack in BUNDLED if stack not in LARGE_APPLICATIONS]
 AWKWARD = {"secrets": {"ADMIN_PASSWORD": """It's "my" p&$s\\1 word"""}}
 
 

@@ -82,7 +82,12 @@ def superset_sign_in(client, username, password):
 def airflow_enter(client):
     wait_for(lambda: client.get("/api/v2/dags/greet").is_success, "the DAG is parsed", 180)
     ok(client.post("/api/v2/dags/greet/dagRuns", json={"dag_run_id": "one", "logical_date": None}))
-    wait_for(lambda: client.get("/api/v2/dags/greet/dagRuns/one").json()["state"] == "success", "the run succeeds", 180)
+
+    def state():
+        return client.get("/api/v2/dags/greet/dagRuns/one").json()["state"]
+
+    wait_for(lambda: state() in ("success", "failed"), lambda: f"the run ends, but is {state()}", 180)
+    assert state() == "success", airflow_read(client)
 
 
 def airflow_read(client):

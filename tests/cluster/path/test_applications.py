@@ -1,4 +1,7 @@
-"""Each small application is installed, opened, used, drilled and restored with what was entered."""
+"""Each application is installed, opened, used, drilled and restored with what was entered.
+
+They are in one file, and so take turns: two that start together overload two cores.
+"""
 
 from __future__ import annotations
 
@@ -6,15 +9,13 @@ import json
 
 import pytest
 
-from tests.cluster.path.application_life import AWKWARD, SMALL_APPLICATIONS, assert_keeps_what_was_entered
+from tests.cluster.path.application_life import AWKWARD, BUNDLED, assert_keeps_what_was_entered
 from tests.cluster.path.commands import SMALL, done, first_backup
 
 pytestmark = [pytest.mark.cluster, pytest.mark.release("applications"), pytest.mark.images("mariadb", "wordpress")]
 
 
-@pytest.mark.parametrize(
-    "package", [pytest.param(stack, marks=pytest.mark.images(stack)) for stack in SMALL_APPLICATIONS]
-)
+@pytest.mark.parametrize("package", [pytest.param(stack, marks=pytest.mark.images(stack)) for stack in BUNDLED])
 def test_an_application_keeps_what_was_entered(aw, kubectl, store, name, forward, tmp_path, package):
     assert_keeps_what_was_entered(aw, kubectl, forward, package=package, name=name, folder=tmp_path)
 
