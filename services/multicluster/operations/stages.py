@@ -21,6 +21,7 @@ from anywhere.operations.registry import handler
 from anywhere.operations.run import Run
 from services.core.actions.service_choices import changed_fields, check_guards, choice_after_change
 from services.core.actions.service_requests import lock_present, save_choice, start_operation
+from services.core.errors import ServiceUninstalled
 from services.core.models import Service, ServiceState, Verdict
 from services.core.operations import children
 from services.core.selectors.service_details import is_stale
@@ -206,10 +207,11 @@ def _roll_back(run: Run, change: StagedChange, copy: Service) -> None:
 
 def _start_rollback(run: Run, change: StagedChange, copy: Service) -> Operation | None:
     """Return the copy's new operation; None when it is gone, never ran before the change, or was edited since."""
-    if copy.state != ServiceState.PRESENT:
+    try:
+        row = _lock_idle(copy)
+    except ServiceUninstalled:
         return None
     number = change.applied[str(copy.pk)]["revision"]
-    row = _lock_idle(copy)
     if number is None or selectors.is_edited_since(change, row):
         return None
     choice = choice_after_change(row, {"revision": number})

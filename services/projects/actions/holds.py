@@ -13,6 +13,7 @@ from anywhere.lib.errors import UserFault
 from anywhere.lib.inheritance import Occasion
 from anywhere.operations.models import ACTIVE, Operation
 from services.core.actions.service_requests import lock_present, request_patch
+from services.core.errors import ServiceUninstalled
 from services.core.models import Service
 from services.projects import errors
 from services.projects.actions.parents import request_parent
@@ -63,7 +64,8 @@ def pass_on(original: Service, heir: Service, occasion: Occasion) -> None:
 
 def _locked(listed: CopiedApp) -> CopiedApp | None:
     """Lock the service, which guards the row, and return the row as it is then; None if it holds nothing back."""
-    lock_present(listed.service)
+    with suppress(ServiceUninstalled):  # since the list was read; it then holds nothing back
+        lock_present(listed.service)
     return copied_apps.holding().filter(pk=listed.pk).first()
 
 

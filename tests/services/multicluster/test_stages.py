@@ -17,7 +17,7 @@ from anywhere.operations.models import ACTIVE, Operation
 from anywhere.operations.run import Run
 from catalog.publishing.actions import publish_archive
 from services.core.models import Revision, Service
-from services.multicluster import rules
+from services.multicluster import rules, selectors
 from services.multicluster.models import StagedChange
 from services.policies.operations import sweep
 from tests.catalog.archives import chart
@@ -176,6 +176,18 @@ def test_a_cluster_that_does_not_answer_stops_a_change_and_not_the_undoing_of_th
     silence("")
     assert fleet.end(fleet.post("undo/")).state == "succeeded"
     assert fleet.notes() == [["new", None], ["new", None], []]
+
+
+def test_undo_leaves_out_a_copy_whose_uninstall_ends_just_after_it_was_read(fleet, monkeypatch):
+    def read_before_the_end(change):
+        copies = staged_copies(change)
+        Service.objects.filter(cluster__name="c").update(state="uninstalled")
+        return copies
+
+    fleet.end(fleet.post("change/", **NEW))
+    undo, staged_copies = fleet.post("undo/"), selectors.staged_copies
+    monkeypatch.setattr(selectors, "staged_copies", read_before_the_end)
+    assert (fleet.end(undo).state, fleet.notes()) == ("succeeded", [["new", None], ["new", None], ["new"]])
 
 
 def test_policies_and_other_requests_wait_and_an_edit_by_hand_stops_the_change_and_stays(fleet):

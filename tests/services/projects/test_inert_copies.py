@@ -107,6 +107,24 @@ def test_a_member_accepts_the_credentials_and_a_copy_of_a_held_copy_decides_anew
     shop.call("post", f"{staging}accept-credentials/", status=409)
 
 
+def test_accepting_leaves_out_an_app_whose_uninstall_ends_just_after_it_was_read(shop, practice, monkeypatch):
+    def read_before_the_end(environment):
+        apps = list(holding_in(environment))
+        Service.objects.filter(pk=gone.pk).update(state="uninstalled")
+        return apps
+
+    shop.add_work()
+    staging, holding_in = address(copy(shop, "staging")), copied_apps.holding_in
+    shop.install("webapp", "old", "shop-staging", {"image": {"repository": "a", "tag": "1"}})
+    assert shop.work() == []
+    gone = shop.service("shop-staging", "old")
+    succession.inherit(shop.service("shop-staging", "web"), gone, Occasion.COPY)
+    assert copied_apps.holding().count() == 2
+    monkeypatch.setattr(copied_apps, "holding_in", read_before_the_end)
+    shop.call("post", f"{staging}accept-credentials/", status=202)
+    assert (shop.work(), running(practice, "shop-staging")) == ([], (2, API_KEY))
+
+
 def test_a_release_command_that_a_later_image_brings_is_held_too(shop):
     staging = address(copy(shop, "staging"))
     assert (shop.work(), shop.call("get", staging)["held"]) == ([], [])
