@@ -289,31 +289,21 @@ class Release:
         name = f"{self.name}-{number}"
         old = self.api.read_namespaced_pod(name, self.namespace).metadata.uid
         self.api.delete_namespaced_pod(name, self.namespace, grace_period_seconds=grace)
-
-        def replaced() -> bool:
-            pods = [pod for pod in self.pods() if pod.metadata.name == name and pod.metadata.uid != old]
-            return (
-                bool(pods)
-                and all(state.ready for state in pods[0].status.container_statuses or [])
-                and bool(pods[0].status.container_statuses)
-            )
-
-        eventually(replaced, f"{name} is back", seconds)
+        eventually(lambda: self._is_replaced(name, old), f"{name} is back", seconds)
         return time.monotonic() - started
 
     def kill_all(self) -> None:
         """Kill all servers at once, and wait until each has a new pod and all are ready."""
-        before = {pod.metadata.uid for pod in self.pods()}
-        for pod in self.pods():
-            self.api.delete_namespaced_pod(pod.metadata.name, self.namespace, grace_period_seconds=0)
+        old = {pod.metadata.name: pod.metadata.uid for pod in self.pods()}
+        for name in old:
+            self.api.delete_namespaced_pod(name, self.namespace, grace_period_seconds=0)
+        eventually(lambda: all(self._is_replaced(*pod) for pod in old.items()), f"all of {self.name} is back", 400)
 
-        def replaced() -> bool:
-            new = [pod for pod in self.pods() if pod.metadata.uid not in before]
-            conditions = [(one.type, one.status) for pod in new for one in pod.status.conditions or []]
-            return conditions.count(("Ready", "True")) == len(before)
-
-        # The StatefulSet's status can still count the old pods.
-        eventually(replaced, f"{len(before)} new pods of {self.name} are ready", 400)
+    def _is_replaced(self, name: str, uid: str) -> bool:
+        """Return whether a new pod has this name and is ready. The StatefulSet's status can still count the old one."""
+        new = [pod for pod in self.pods() if pod.metadata.name == name and pod.metadata.uid != uid]
+        states = [state for pod in new for state in pod.status.container_statuses or []]
+        return bool(states) and all(state.ready for state in states)
 
     @contextlib.contextmanager
     def closed(self, *nodes: str) -> Iterator[None]:
