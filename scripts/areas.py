@@ -3,9 +3,10 @@
 MINUTES = 60  # the time limit of an area, without the builds of its images
 TOGETHER, ALONE = "together", "alone"  # the parts of an area: two files at a time, then the tests marked `alone`
 AREAS = {
-    "commands": "Every command, set files, the launcher and killed operations, on practice clusters",
+    "commands": "Every command, set files, the launcher, killed operations and simulations, on practice clusters",
+    "environments": "Environments, previews, and restores of applications and bound services, on practice clusters",
     "browser": "Every page in Chromium, and single sign-on",
-    "upgrades": "Data folders and clients of every release, the Python package, and comparisons with other programs",
+    "upgrades": "Data folders and clients of every release, the wheel, imports, and comparisons with other programs",
     "postgresql": "PostgreSQL: failovers, lost disks, scaling, and its conformance tests",
     "postgresql-backups": "PostgreSQL's archive, point-in-time recovery, and strict buckets",
     "postgresql-upgrades": "PostgreSQL's major upgrades, extensions and released charts, and imports",

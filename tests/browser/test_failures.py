@@ -19,7 +19,7 @@ from tests.support.browser import Seat, open_advanced
 from tests.support.waiting import wait_for
 from tests.support.wording import ANY, area_text, exported, like, operation_title, shared
 
-pytestmark = pytest.mark.ci
+pytestmark = pytest.mark.release("browser")
 
 PATIENT = 60_000
 

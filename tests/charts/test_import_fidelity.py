@@ -13,7 +13,7 @@ from services.imports import rules
 from tests.support.import_sources import PASSWORD, PROGRAMS, needs_postgresql, outside_server
 from tests.support.postgresql_importer import importing
 
-pytestmark = [pytest.mark.ci, needs_postgresql]
+pytestmark = [pytest.mark.release("upgrades"), needs_postgresql]
 ROLES = """
 CREATE ROLE clerks; CREATE ROLE web IN ROLE clerks; CREATE ROLE "Audit, ""x"" TO y"; CREATE ROLE viewer;
 CREATE ROLE service BYPASSRLS; GRANT viewer TO shop"""

@@ -13,7 +13,7 @@ from tests.support.import_sources import AWKWARD, LEFT, PASSWORD, PROGRAMS, need
 from tests.support.postgresql_importer import importing
 from tests.support.waiting import wait_for
 
-pytestmark = [pytest.mark.ci, needs_postgresql]
+pytestmark = [pytest.mark.release("upgrades"), needs_postgresql]
 READ_ONLY = "SHOW default_transaction_read_only"
 RIGHTS = (
     "SELECT rolbypassrls, has_parameter_privilege(oid, 'session_replication_role', 'SET'), "

@@ -52,8 +52,8 @@ def test_every_example_is_valid_for_the_latest_kubernetes(chart: Chart) -> None:
             validate(item, KUBERNETES)
 
 
-@pytest.mark.ci
-@pytest.mark.parametrize("version", ["1.29", pytest.param("1.33", marks=pytest.mark.release("upgrades"))])
+@pytest.mark.release("upgrades")
+@pytest.mark.parametrize("version", ["1.29", "1.33"])
 def test_every_example_is_valid_for_an_older_kubernetes(chart: Chart, version: str) -> None:
     def number(text: str) -> list[int]:
         return [int(part) for part in text.split(".")]
@@ -373,7 +373,7 @@ def test_given_secrets_make_the_same_objects_every_time(chart: Chart, write_valu
         assert chart.template(*files).stdout == chart.template(*files).stdout
 
 
-@pytest.mark.ci
+@pytest.mark.release("upgrades")
 def test_rendering_with_portal_generated_values_is_deterministic(chart: Chart, write_values: Callable) -> None:
     """Rendering is deterministic, so a plan, which is rendered without cluster lookups, shows no false change."""
     made = overlay([put({}, path, make_secret(kind)) for path, kind in generated_secrets(chart.schema)])

@@ -22,7 +22,7 @@ from anywhere.clusters.models import Cluster
 from anywhere.clusters.operations import inventory
 from tests.support import factories, receivers
 
-pytestmark = pytest.mark.ci
+pytestmark = pytest.mark.release("commands")
 
 STEP, LASTS, TOLD_WITHIN, END = 10, 120, 300, 1200  # seconds
 INVENTORIES_EVERY = 30

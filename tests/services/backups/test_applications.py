@@ -15,7 +15,7 @@ from tests.services.projects.conftest import shop
 from tests.support.bundled import CHARTS
 
 __all__ = ["shop"]
-pytestmark = [pytest.mark.ci, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.release("environments"), pytest.mark.django_db(transaction=True)]
 
 
 def installed(shop, package):

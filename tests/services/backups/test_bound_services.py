@@ -12,7 +12,7 @@ from services.core.models import Service
 from tests.services.projects.conftest import shop
 
 __all__ = ["shop"]
-pytestmark = [pytest.mark.ci, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.release("environments"), pytest.mark.django_db(transaction=True)]
 ELSEWHERE = {"name": "copy", "namespace": "trial"}
 
 

@@ -24,7 +24,7 @@ from tests.support import factories
 from tests.support.receivers import hook
 from tests.support.waiting import PATIENCE
 
-pytestmark = [pytest.mark.ci, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.release("environments"), pytest.mark.django_db(transaction=True)]
 SECOND = "b" * 40
 
 

@@ -12,7 +12,7 @@ from anywhere.kubernetes import kinds
 from anywhere.operations.models import Operation
 from tests.support.in_process_command import InProcessCommand
 
-pytestmark = [pytest.mark.ci, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.release("environments"), pytest.mark.django_db(transaction=True)]
 
 
 def pods_of(service):

@@ -25,7 +25,7 @@ from tests.support.bundled import CHARTS
 from tests.support.row_locks import wait_until_blocking
 from tests.support.waiting import PATIENCE
 
-pytestmark = [pytest.mark.ci, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.release("environments"), pytest.mark.django_db(transaction=True)]
 
 
 def copied(shop, **body):

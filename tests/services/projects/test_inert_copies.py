@@ -19,7 +19,7 @@ from services.projects.models import CopiedApp
 from services.projects.selectors import copied_apps
 from tests.services.projects.conftest import API_KEY, packed
 
-pytestmark = [pytest.mark.ci, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.release("environments"), pytest.mark.django_db(transaction=True)]
 TEST_KEY = "key-of-the-sandbox"
 
 

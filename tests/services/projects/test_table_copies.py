@@ -8,7 +8,7 @@ from services.moves import selectors as moves
 from tests.services.projects.conftest import packed
 from tests.support import factories
 
-pytestmark = [pytest.mark.ci, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.release("environments"), pytest.mark.django_db(transaction=True)]
 
 
 def test_a_copy_shares_neither_tables_nor_checkpoints(shop, practice):

@@ -20,7 +20,6 @@ from tests.services.sets.simulation import SET, Fleet, History, amounts, domain,
 from tests.support import factories
 
 pytestmark = [pytest.mark.ci, pytest.mark.django_db]
-QUICK_SEEDS, LONG_SEEDS = (3, 5), (0, 1, 2, 4)
 HOST = "shop.example.org"
 
 
@@ -88,9 +87,8 @@ def converge(history: History) -> None:
     assert [route for route in fleet.routes() if route[1] not in stopped] == wanted
 
 
-@pytest.mark.parametrize(
-    "seed", [*QUICK_SEEDS, *(pytest.param(seed, marks=pytest.mark.release("commands")) for seed in LONG_SEEDS)]
-)
+@pytest.mark.release("commands")
+@pytest.mark.parametrize("seed", range(6))
 def test_one_apply_converges_after_any_history(fleet: Fleet, seed: int) -> None:
     history = History(fleet, seed)
     converge(history)

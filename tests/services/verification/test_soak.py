@@ -86,7 +86,7 @@ def seed_for(*steps, values=None):
     return next(seed for seed in range(10_000) if drawn(possible, len(steps), seed) == list(steps))
 
 
-@pytest.mark.ci
+@pytest.mark.release("commands")
 @pytest.mark.django_db(transaction=True)
 class TestRun:
     def test_a_sound_package_passes_each_step_twice_and_nothing_is_published(self, world, storage):

@@ -36,7 +36,7 @@ from tests.services.verification.ledgers import (
 from tests.support import factories
 
 __all__ = ["_short_waits", "cell", "storage", "world"]
-pytestmark = [pytest.mark.ci, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.release("commands"), pytest.mark.django_db(transaction=True)]
 UNCONDITIONAL = ["install", "pod", "all", "full", "group"]
 
 
