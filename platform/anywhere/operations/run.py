@@ -11,6 +11,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from django.db import transaction
+from django.db.models import Model
 from django.db.models.functions import Now
 from django.utils.module_loading import import_string
 
@@ -311,10 +312,16 @@ class Run:
     # writing
 
     @contextmanager
-    def fenced(self) -> Iterator[None]:
-        """Open a transaction in which this run still holds its operation; else raise LeaseLost."""
+    def fenced(self, *rows: Model) -> Iterator[None]:
+        """Open a transaction in which this run still holds its operation; else raise LeaseLost.
+
+        The `rows` are locked first. Name the subject if the transaction changes it: a request locks the subject and
+        then its operations, so the opposite order would deadlock.
+        """
         self.raise_if_lost()
         with transaction.atomic(savepoint=False):
+            for row in rows:
+                type(row)._default_manager.select_for_update(no_key=True).filter(pk=row.pk).exists()
             own = Operation.objects.filter(pk=self.operation.pk, epoch=self.operation.epoch)
             if not own.select_for_update(no_key=True).exists():
                 raise LeaseLost(str(self.operation.pk))

@@ -81,7 +81,7 @@ def _contents(run: Run, kubernetes: KubernetesGateway, cluster: Cluster, given: 
 
 def _save(run: Run, cluster: Cluster, given: Mapping[str, str], contents: Sequence[bytes]) -> None:
     user, recovered, left = run.operation.requested_by, {}, []
-    with run.fenced():
+    with run.fenced(cluster.organization):
         backups.set_storage(cluster.organization, user, given, is_moved=False)
     for content in contents:
         run.raise_if_cancelled()

@@ -50,7 +50,7 @@ def back_up(run: Run) -> None:
                 job_runs.wait_for_superseded(run, gateways.kubernetes, repository, "copy")
                 started[repository] = job_runs.start(run, gateways.kubernetes, repository, meta, pod)
             outcomes = job_runs.finish(run, gateways.kubernetes, started, "copy")
-            with run.fenced():
+            with run.fenced(service):
                 for repository, outcome in outcomes.items():
                     sync.record(repository, outcome, timezone.now())
                 BackupSchedule.objects.filter(service=service).update(next_sync_at=timezone.now())  # for its record

@@ -35,7 +35,7 @@ def set_backup_storage(run: Run) -> None:
     else:
         with run.step("try"), run.connect(access_of(cluster)) as gateways:
             working = tried(run, gateways.kubernetes, cluster, given)
-    with run.step("save"), run.fenced():
+    with run.step("save"), run.fenced(organization):
         actions.set_storage(organization, user, working or given, is_moved=run.input["is_moved"])
     run.result = {"checked_from": cluster.name if cluster and working else ""}
 

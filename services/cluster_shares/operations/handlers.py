@@ -44,7 +44,7 @@ def prepare_share(run: Run) -> None:
             _apply_namespace(run, kubernetes, share)
         with run.step("limits"):
             apply_limits(kubernetes, share)
-    with run.fenced():
+    with run.fenced(share):
         ClusterShare.objects.filter(pk=share.pk).update(is_ready=True)
 
 
@@ -111,8 +111,8 @@ def accept_share(run: Run) -> None:
         if not own_namespace(gateways.kubernetes, share):
             raise failures.foreign_namespace(share.namespace)
         credential = _new_credential(run, gateways.kubernetes, cluster)
-        with run.fenced():
-            found(shares.select_for_update())
+        with run.fenced(share, cluster):
+            found(shares)
             cluster.credentials.all().delete()
             credential.save(force_insert=True)
             limits = [access.only_namespace(share.namespace)]
@@ -121,7 +121,7 @@ def accept_share(run: Run) -> None:
             )
     with run.step("inventory"), run.connect(access_of(cluster)) as gateways:
         document = inventory.read(gateways.kubernetes, cluster.namespace)
-        with run.fenced():
+        with run.fenced(cluster):
             inventory.save(cluster, document)
             mark_reachable(cluster)
 
@@ -150,7 +150,7 @@ def end_share(run: Run) -> None:
         obj = own_namespace(gateways.kubernetes, share)
         if obj and not obj["metadata"].get("deletionTimestamp"):
             gateways.kubernetes.delete(Ref.of(obj), uid=obj["metadata"]["uid"])
-    with run.fenced():
+    with run.fenced(share):
         for cluster in share.host.guests.filter(namespace=share.namespace):
             mark_removed(cluster, ENDED)
             cluster.volumes.all().delete()

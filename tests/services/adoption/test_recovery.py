@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from django.utils import timezone
 
+from anywhere.accounts.models import Organization
 from anywhere.clusters.models import Cluster
 from anywhere.kubernetes.objects import secret_entries
 from anywhere.operations.models import Operation
@@ -17,6 +18,7 @@ from services.core.models import Service
 from services.core.operations.release.ownership import unmanaged_owners
 from tests.services.backups.jobs import LISTING, NEW, STORAGE, cell, listed, post, problems, run, service
 from tests.services.core.operations.conftest import work
+from tests.support.row_locks import request_at_each_fence
 
 __all__ = ["cell", "service"]
 pytestmark = [pytest.mark.ci, pytest.mark.django_db(transaction=True)]
@@ -67,6 +69,11 @@ def test_a_service_is_restored_with_its_password_from_the_same_folder(world, ser
     assert (newest["snapshot"], service.pk.hex[-12:] in newest["folder"]) == (NEW, True)
     assert run(world, service, "restore/", {"name": "copy", "namespace": "copy"}).state == "succeeded"
     assert world.cell.applied[-1]["auth"] == world.cell.applied[0]["auth"]
+
+
+def test_a_recovery_does_not_deadlock_with_a_request(world, lost, monkeypatch):
+    found = request_at_each_fence(monkeypatch, Organization)
+    assert (recover(world, *lost)["recovered"], [is_free for _, is_free in found]) == (["db"], [True])
 
 
 def test_its_running_release_stays_the_other_portals_until_it_is_taken_over(world, service, lost):

@@ -6,6 +6,7 @@ import subprocess
 
 import pytest
 
+from anywhere.accounts.models import Organization
 from anywhere.clusters.models import Cluster
 from anywhere.operations.models import Operation
 from services.backups.models import Storage
@@ -14,6 +15,7 @@ from services.core.operations import cluster_jobs
 from tests.services.backups.jobs import STORAGE, cell, post
 from tests.services.core.operations.conftest import work
 from tests.support import s3_server
+from tests.support.row_locks import request_at_each_fence
 
 pytestmark = pytest.mark.ci
 
@@ -35,6 +37,13 @@ def test_the_check_pulls_its_image_from_the_mirror_of_the_cluster(world):
     world.cell.output = ["fr-par"]
     tried(world)
     assert world.cell.jobs[0]["containers"][0]["image"].startswith("mirror.test/hub/curlimages/curl:")
+
+
+@with_database
+def test_saving_does_not_deadlock_with_a_request(world, monkeypatch):
+    Cluster.objects.update(reachable=True)
+    world.cell.output, found = ["fr-par"], request_at_each_fence(monkeypatch, Organization)
+    assert (tried(world).state, found) == ("succeeded", [("set_backup_storage", True)])
 
 
 @with_database

@@ -13,6 +13,7 @@ from services.core.models import Service
 from tests.services.cluster_shares.host_and_guest import THEIRS, both, ended
 from tests.services.core.operations.conftest import World, cell, finish, work, world  # noqa: F401
 from tests.support import factories
+from tests.support.row_locks import request_at_each_fence
 
 __all__ = ["both"]
 
@@ -80,3 +81,10 @@ def test_a_guest_can_return_and_loses_its_data_only_by_a_confirmed_end(both):
     assert ended(both.host.post(f"{both.ours}{share}end/", {"confirm": "lab"})).state == "succeeded"
     assert NAMESPACE not in both.world.cell.objects and Service.objects.get().state == "uninstalled"
     assert both.guest.get(f"{THEIRS}clusters/").json()["results"] == []
+
+
+def test_no_operation_on_a_share_deadlocks_with_a_request(both, monkeypatch):
+    found = request_at_each_fence(monkeypatch, Cluster, ClusterShare)
+    share = both.connect()
+    assert ended(both.host.post(f"{both.ours}{share}end/", {"confirm": "lab"})).state == "succeeded"
+    assert set(found) == {(kind, True) for kind in ("prepare_share", "accept_share", "end_share")}

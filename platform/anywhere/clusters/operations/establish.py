@@ -66,7 +66,7 @@ def establish(run: Run, cluster: Cluster) -> None:
         cluster.refresh_from_db()
         with run.connect(access_of(cluster)) as gateways:
             document = inventory.read(gateways.kubernetes, cluster.namespace)
-        with run.fenced():
+        with run.fenced(cluster):
             inventory.save(cluster, document)
         _log_other_registrations(run, cluster)
     nodes = document["nodes"]
@@ -160,7 +160,7 @@ def _account_name(cluster: Cluster, namespace: str) -> str:
 def _make_practice(run: Run, cluster: Cluster) -> None:
     """Create the simulated cluster and store its kubeconfig as the uploaded credential."""
     made_id, record = practice.create()
-    with run.fenced():
+    with run.fenced(cluster):
         cluster.practice_id, cluster.server = made_id, record.server.url
         cluster.save(update_fields=["practice_id", "server"])
         save_uploaded_credential(cluster, record)
@@ -263,7 +263,7 @@ def _verify(run: Run, cluster: Cluster, found: Establishment, given: ClusterAcce
 def _save_credential(run: Run, cluster: Cluster, found: Establishment) -> None:
     """Save the new credential and delete the uploaded one, in one transaction fenced by the operation's lease."""
     now = timezone.now()
-    with run.fenced():
+    with run.fenced(cluster):
         row = Cluster.objects.select_for_update().get(pk=cluster.pk)
         upload = Credential.objects.filter(cluster=row, purpose=UPLOADED).first()
         if upload is None:
@@ -297,7 +297,7 @@ def _save_credential(run: Run, cluster: Cluster, found: Establishment) -> None:
 
 def abort(run: Run, cluster: Cluster) -> None:
     """Delete the uploaded credential; a cluster that never had a portal credential becomes `failed`."""
-    with run.fenced():
+    with run.fenced(cluster):
         if Cluster.objects.get(pk=cluster.pk).state == ClusterState.REMOVING:  # a removal is queued next
             Credential.objects.filter(cluster=cluster, purpose=UPLOADED).delete()
         else:

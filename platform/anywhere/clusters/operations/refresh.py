@@ -29,7 +29,7 @@ def refresh(run: Run) -> None:
                 raise failure from error
         with run.step("inventory"):
             document = inventory.read(gateways.kubernetes, cluster.namespace)
-    with run.fenced():
+    with run.fenced(cluster):
         inventory.save(cluster, document)
         mark_reachable(cluster)
     run.result = {"version": document["version"]}

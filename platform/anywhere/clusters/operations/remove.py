@@ -29,7 +29,7 @@ def remove(run: Run) -> None:
     try:
         _remove(run, cluster)
     except Cancelled, AppError:
-        with run.fenced():
+        with run.fenced(cluster):
             settle(cluster)
         raise
 
@@ -42,7 +42,7 @@ def _remove(run: Run, cluster: Cluster) -> None:
     with run.step("forget"):
         if cluster.practice_id:
             practice.delete(cluster.practice_id)
-        with run.fenced():
+        with run.fenced(cluster):
             mark_removed(cluster)
     run.result = {"left": [left] if left else []}
 
@@ -113,11 +113,12 @@ def _left_by_registrations(cluster: Cluster) -> str:
 
 def mark_removed(cluster: Cluster, reason: str = REMOVED) -> None:
     """Mark a cluster as removed, delete its credentials and stop managing its services and its guests."""
+    # Rows are locked in this order everywhere: a cluster, its shares, their guests, and what is on them.
+    Cluster.objects.filter(pk=cluster.pk).update(state=ClusterState.REMOVED, inventory_due_at=None)
+    cluster.shares.all().delete()
     for guest in cluster.guests.all():
         mark_removed(guest)
-    cluster.shares.all().delete()
     Credential.objects.filter(cluster=cluster).delete()
     cluster.services.filter(state="scratch").delete()
     cluster.services.exclude(state="uninstalled").update(state="uninstalled", verdict="unknown", reason=reason)
     cluster.stacks.filter(state="present").update(state="uninstalled")
-    Cluster.objects.filter(pk=cluster.pk).update(state=ClusterState.REMOVED, inventory_due_at=None)

@@ -110,6 +110,6 @@ def _degraded_on_failure(run: Run, service: Service) -> Iterator[None]:
     try:
         yield
     except AppError, Cancelled:
-        with run.fenced():
+        with run.fenced(service):
             problems.save(service, ProbeResult(ProbeState.WARNING, NOT_IMPORTED))
         raise

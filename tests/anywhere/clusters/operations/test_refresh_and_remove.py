@@ -23,6 +23,7 @@ from tests.anywhere.clusters.kubeconfigs import text
 from tests.support import factories
 from tests.support.fakes import FakeCluster
 from tests.support.periodic import refresh_due_inventories, renew_due_credentials
+from tests.support.row_locks import request_at_each_fence
 
 pytestmark = [pytest.mark.ci, pytest.mark.django_db(transaction=True)]
 
@@ -271,3 +272,14 @@ def test_removing_while_registering_ends_the_registration_first(fake, acme, alic
     assert first.state == "superseded"
     assert carry_out(removal).state == "succeeded"
     assert (Cluster.objects.get().state, Credential.objects.count()) == ("removed", 0)
+
+
+def test_no_operation_on_a_cluster_deadlocks_with_a_request(acme, alice, carry_out, fake, monkeypatch):
+    found = request_at_each_fence(monkeypatch, Cluster)
+    assert carry_out(actions.request_register(acme, alice, name="prod", kubeconfig=text())).state == "succeeded"
+    cluster = Cluster.objects.get()
+    assert carry_out(actions.request_refresh(cluster, alice)).state == "succeeded"
+    fake.reachable = False
+    assert carry_out(actions.request_replace_credential(cluster, alice, kubeconfig=text())).state == "failed"
+    assert carry_out(actions.request_remove(cluster, alice, forget=True)).state == "succeeded"
+    assert set(found) == {(kind, True) for kind in ("register", "refresh", "replace_credential", "remove")}
