@@ -71,7 +71,8 @@ def test_any_chart_is_restored_without_its_namespace_and_a_damaged_or_missing_ba
     kubectl("-n", name, "wait", "job/nightly", "--for=condition=Complete", "--timeout=80s")
     aw.run("backups", "schedule", name, "--cron", "30 2 * * *")
     aw.wait_for(lambda: len(aw.json("backups", "list", name)["results"]) == 2, 60, "the scheduled backup is listed")
-    assert kubectl("-n", name, "get", cron_job, "-o", "jsonpath={.spec.schedule}") == "30 2 * * *"
+    schedule = ("-n", name, "get", cron_job, "-o", "jsonpath={.spec.schedule}")
+    aw.wait_for(lambda: kubectl(*schedule) == "30 2 * * *", 60, "the cluster has the schedule")
     assert done(aw, "backups", "drill", name) == {"counted": {f"{name}-notes": "2 files"}, "is_only_read": True}
 
     kubectl("delete", "namespace", name, "--wait=false")
