@@ -49,7 +49,7 @@ def test_a_missing_image_is_named_in_the_browser(aw, portal, tmp_path):
         sign_in(page := taken.open("/"))
         cluster = f"/o/home/clusters/{aw.json('clusters', 'show', 'real')['id']}"
         taken.open(cluster).get_by_role("button", name="Verify…").click()
-        page.get_by_label("Packages").fill("valkey")
+        page.get_by_role("textbox", name="Packages").fill("valkey")
         page.get_by_label("Image mirror").fill("docker.io/missing")
         look("dialog")
         page.get_by_role("dialog").get_by_role("button", name="Verify").click()
