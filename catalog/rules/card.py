@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections import Counter
 from collections.abc import Mapping
 from typing import Any
 
@@ -46,6 +45,7 @@ _HINT_TEXTS = {
         website""",
 }
 _HINTS = {name: {name, *text.split()} for name, text in _HINT_TEXTS.items()}
+_HINT_WORDS = {word for hints in _HINTS.values() for word in hints}
 
 
 def title(name: str, metadata: Mapping[str, Any]) -> str:
@@ -67,11 +67,12 @@ def category(name: str, metadata: Mapping[str, Any]) -> str:
         (2, " ".join(word for word in keywords[:20] if isinstance(word, str)) if isinstance(keywords, list) else ""),
         (1, description if isinstance(description := metadata.get("description"), str) else ""),
     )
-    scores: Counter[str] = Counter()
+    scores = dict.fromkeys(_HINTS, 0)
     for weight, text in evidence:
-        words = set(re.findall(r"[a-z0-9]+", text[:1000].lower()))
-        for key, hints in _HINTS.items():
-            scores[key] += weight * min(len(words & hints), 2)
+        if words := _HINT_WORDS.intersection(re.findall(r"[a-z0-9]+", text[:1000].lower())):
+            for key, hints in _HINTS.items():
+                if not hints.isdisjoint(words):
+                    scores[key] += weight * min(len(words & hints), 2)
     best = max(scores, key=scores.__getitem__)
     return best if scores[best] else "other"
 
