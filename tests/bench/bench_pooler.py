@@ -22,7 +22,8 @@ from tests.bench.cluster import install, kubectl, portal_on_cluster, some_namesp
 from tests.bench.result import Result
 from tests.support.import_sources import PROGRAMS
 
-GOAL, CLIENTS, ROUNDS, SECONDS = 0.9, 1000, 3, 10
+GOAL, CLIENTS, ROUNDS = 0.9, 1000, 3
+SECONDS = 30  # includes the logins, which can take over ten seconds; pgbench leaves their time out of its rate
 BOUNCER = shutil.which("pgbouncer", path=f"{os.defpath}:/usr/sbin")
 PEER = """[databases]
 app = host={host}
@@ -75,7 +76,9 @@ def measure() -> Iterator[Result]:
 
         def rate(host: str, port: int) -> float:
             printed = pgbench(host, port, "-nS", f"--client={CLIENTS}", "--jobs=2", f"--time={SECONDS}")
-            return float(re.findall(r"tps = ([0-9.]+)", printed)[0])
+            found = re.search(r"tps = ([0-9.]+)", printed)
+            assert found, f"pgbench has made no transaction at port {port} within {SECONDS} s: {printed}"
+            return float(found[1])
 
         pgbench(address, 5432, "--initialize", "--scale=2")
         with bare_pooler(address, password) as port:
