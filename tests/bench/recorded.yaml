@@ -60,15 +60,20 @@ kafka_backups:
   Backup of 2000 MB: {noise: 0.25, ratio: 0.15}
   Peak memory of the reader: {noise: 0.25, ratio: 1.0}
 kubernetes_client:
-  list of 2 000 pods, CPU, beside the dynamic client: {noise: 0.25, ratio: 0.26}
-  list of 2 000 pods, CPU, beside the official client: {noise: 0.25, ratio: 0.96}
-  one GET, CPU, beside the official client: {noise: 0.25, ratio: 0.85}
+  list of 2 000 pods, CPU, beside the dynamic client: {noise: 0.25, ratio: 0.315}
+  list of 2 000 pods, CPU, beside the official client: {noise: 0.25, ratio: 1.04}
+  memory, beside the dynamic client: {noise: 0.25, ratio: 0.956}
+  memory, beside the official client: {noise: 0.25, ratio: 1.15}
+  one GET, CPU, beside the dynamic client: {noise: 0.25, ratio: 0.817}
+  one GET, CPU, beside the official client: {noise: 0.25, ratio: 0.943}
 logs:
   Frames of the page meanwhile, p95: {noise: 1.0, ratio: 1.0}
   Speed on its page: {noise: 0.1, ratio: 1.0}
 metrics:
-  Metrics of 24 h in 8 panels, plan small, median: {noise: 0.3, ratio: 0.9}
-  Metrics of 24 h in 8 panels, plan standard, median: {noise: 0.3, ratio: 1.17}
+  Metrics of 24 h in 8 panels, plan small, median: {noise: 0.3, ratio: 1.47}
+  Metrics of 24 h in 8 panels, plan small, p95: {noise: 0.25, ratio: 1.45}
+  Metrics of 24 h in 8 panels, plan standard, median: {noise: 0.3, ratio: 1.53}
+  Metrics of 24 h in 8 panels, plan standard, p95: {noise: 0.25, ratio: 1.13}
 model_drift:
   drift counting, 1 rows a request: {noise: 0.15, ratio: 1.0}
   drift counting, 100 rows a request: {noise: 0.15, ratio: 0.93}
