@@ -70,10 +70,8 @@ logs:
   Frames of the page meanwhile, p95: {noise: 1.0, ratio: 1.0}
   Speed on its page: {noise: 0.1, ratio: 1.0}
 metrics:
-  Metrics of 24 h in 8 panels, plan small, median: {noise: 0.3, ratio: 1.47}
-  Metrics of 24 h in 8 panels, plan small, p95: {noise: 0.25, ratio: 1.45}
-  Metrics of 24 h in 8 panels, plan standard, median: {noise: 0.3, ratio: 1.53}
-  Metrics of 24 h in 8 panels, plan standard, p95: {noise: 0.25, ratio: 1.13}
+  Metrics of 24 h in 8 panels, plan small, median: {noise: 0.3, ratio: 0.9}
+  Metrics of 24 h in 8 panels, plan standard, median: {noise: 0.3, ratio: 1.17}
 model_drift:
   drift counting, 1 rows a request: {noise: 0.15, ratio: 1.0}
   drift counting, 100 rows a request: {noise: 0.15, ratio: 0.93}
