@@ -60,12 +60,12 @@ kafka_backups:
   Backup of 2000 MB: {noise: 0.25, ratio: 0.15}
   Peak memory of the reader: {noise: 0.25, ratio: 1.0}
 kubernetes_client:
-  list of 2 000 pods, CPU, beside the dynamic client: {noise: 0.25, ratio: 0.315}
-  list of 2 000 pods, CPU, beside the official client: {noise: 0.25, ratio: 1.04}
+  list of 2 000 pods, CPU, beside the dynamic client: {noise: 0.25, ratio: 0.26}
+  list of 2 000 pods, CPU, beside the official client: {noise: 0.25, ratio: 0.96}
   memory, beside the dynamic client: {noise: 0.25, ratio: 0.956}
   memory, beside the official client: {noise: 0.25, ratio: 1.15}
   one GET, CPU, beside the dynamic client: {noise: 0.25, ratio: 0.817}
-  one GET, CPU, beside the official client: {noise: 0.25, ratio: 0.943}
+  one GET, CPU, beside the official client: {noise: 0.25, ratio: 0.85}
 logs:
   Frames of the page meanwhile, p95: {noise: 1.0, ratio: 1.0}
   Speed on its page: {noise: 0.1, ratio: 1.0}
