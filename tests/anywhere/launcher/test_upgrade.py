@@ -26,7 +26,10 @@ from tests.support.waiting import wait_for
 
 RELEASES = [
     pytest.param("9e4c5da", marks=pytest.mark.ci),  # the oldest, whose home takes the most migrations
-    *(pytest.param(commit, marks=pytest.mark.release("upgrades")) for commit in ("1e0dbc52", "9e9de19f", "d2877d16")),
+    *(
+        pytest.param(commit, marks=pytest.mark.release("upgrades"))
+        for commit in ("1e0dbc52", "9e9de19f", "d2877d16", "e7e113ea")
+    ),
 ]
 ENDED = ("succeeded", "failed", "cancelled", "superseded")
 # Prints the tasks of the code on the path, with their parameters, and those that beat sends.
